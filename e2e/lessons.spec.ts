@@ -94,7 +94,7 @@ const FIREFOX_LESSONS = ['neither', 'cascading'];
 const LOW_PHONE = { width: 390, height: 664 };
 const LAPTOP = { width: 1366, height: 650 };
 
-/** Wins each puzzle of an article as a new learner, and visits its frame at each step. Then visits the sandbox. */
+/** Wins each puzzle of an article as a new learner, and visits its frame at each step. Then wins the sandbox's rounds. */
 async function solveArticle(
   page: Page,
   slug: string,
@@ -108,14 +108,22 @@ async function solveArticle(
     await solvePuzzle(frame, solved, pointerDriver(page), (state) => visit(frame, state));
   }
   const sandbox = await revealSandbox(page);
+  const { switches } = await readSandbox('.', slug);
+  for (const [index, { id, round }] of switches.entries()) {
+    if (index > 0) await button(sandbox, 'Next round').click();
+    await expect(sandbox.getByRole('switch')).not.toBeChecked();
+    await visit(sandbox, `the round ${id}, at its start`);
+    if (round.start) await button(sandbox, 'Show me').click();
+    await expect(sandbox).toHaveAttribute('data-tone', 'broken');
+    await visit(sandbox, `the round ${id}, broken`);
+    await sandbox.getByRole('switch').click();
+    await expect(sandbox).toHaveAttribute('data-tone', 'success');
+    await visit(sandbox, `the round ${id}, won`);
+  }
+  await button(sandbox, 'Free play').click();
   await skipToResult(sandbox);
   await expect(sandbox).not.toHaveAttribute('data-tone', 'broken');
-  await visit(sandbox, 'the sandbox, after the first attack');
-  if (!(await readSandbox('.', slug)).harderGoal) return;
-  await button(sandbox, 'Harder goal').click();
-  await button(sandbox, 'Show me').click();
-  await expect(feedback(sandbox)).toContainText('A solution');
-  await visit(sandbox, 'the sandbox, at its harder goal');
+  await visit(sandbox, 'free play, after the first attack');
 }
 
 /** Checks the opening before a fault and after one, on a phone and on a laptop. Returns its frame. */

@@ -14,7 +14,9 @@ async function openRound(page: Page, slug: string, goalId: string): Promise<Loca
   return revealSandbox(page);
 }
 
-test('the keyboard wins a round, which outlasts a reload, and leads to the quiz @slow @firefox', async ({ page }) => {
+test('the keyboard wins a round, which outlasts a reload, and leads to the quiz @slow @firefox', async ({
+  page,
+}) => {
   const frame = await openRound(page, 'raft', 'round-disk');
   const crash = frame.getByRole('slider', { name: 'S1 down: start' });
   await expect(async () => {

@@ -95,11 +95,12 @@ test('a first win holds at its key moment, and a harder goal follows and outlast
   await expect(feedback(frame)).toContainText('You win');
 });
 
-test('the sandbox replays the learner’s own attack, and a switch breaks it again', async ({ page }) => {
+test('free play replays the learner’s own attack, and a switch breaks it again', async ({ page }) => {
   await robTheBank(page);
   const sandbox = getByPart(page, 'sandbox');
   await sandbox.scrollIntoViewIfNeeded();
   const frame = getByPart(sandbox, 'panel');
+  await button(frame, 'Free play').click();
   await expect(feedback(frame)).toContainText('You used this attack');
   await skipToResult(frame);
   await expect(feedback(frame)).toContainText('Cost: Bob got an error');

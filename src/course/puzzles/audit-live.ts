@@ -2,7 +2,7 @@
 
 import { range } from 'd3-array';
 import type { ProtocolModule } from '#/engine/contracts';
-import type { Case, LivePuzzle, HarderGoal } from '../schema/puzzle';
+import type { Case, HarderGoal, LivePuzzle } from '../schema/puzzle';
 import { type LiveSystem, MAX_PROMISE_LENGTH, type Safeguard, type Sandbox } from '../schema/sandbox';
 import type { CasePlays } from './audit-break';
 import { validateCoverage } from './case-coverage';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { disturbed, keyMoment, ms, run, say, sayMissed } from '../author';
-import type { KeyMomentSpec, LivePuzzle, HarderGoal } from '../schema/puzzle';
+import type { HarderGoal, KeyMomentSpec, LivePuzzle } from '../schema/puzzle';
 import { auditHarderGoal } from './audit-live';
 import { loadCoursePuzzle } from './course-puzzles.fixture';
 import { describeMiss } from './describe-miss';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { disturbed, ms, used } from '../author';
-import type { LivePuzzle, HarderGoal } from '../schema/puzzle';
+import type { HarderGoal, LivePuzzle } from '../schema/puzzle';
 import { auditHarderGoal } from './audit-live';
 import { loadCoursePuzzle } from './course-puzzles.fixture';
 import { describeTry } from './describe-try';

@@ -90,7 +90,10 @@ export async function verifySandbox(input: unknown, puzzles: readonly Puzzle[]):
       ...promises.flatMap(validatePromise),
       ...validateHealthyRuns(loaded),
       ...switches.flatMap((safeguard) => validateRound(loaded, safeguard)),
-      ...findDuplicates('switches', switches.map(({ id }) => id)),
+      ...findDuplicates(
+        'switches',
+        switches.map(({ id }) => id),
+      ),
     ];
     if (!puzzles.some(({ id, kind }) => id === replays && kind === 'live'))
       errors.push(`The lesson has no Live puzzle called ${replays}.`);

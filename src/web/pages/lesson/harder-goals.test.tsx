@@ -7,7 +7,7 @@ import { neitherLesson } from '#/course/neither-lesson.fixture';
 import { describeSolution } from '#/course/puzzles/describe-solution';
 import { getGoalKey, toLoadedGoal } from '#/course/puzzles/harder-goal';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
-import type { LivePuzzle, HarderGoal } from '#/course/schema/puzzle';
+import type { HarderGoal, LivePuzzle } from '#/course/schema/puzzle';
 import { SavedPuzzle } from '#/web/pages/puzzles/SavedPuzzle';
 import { saveUngradedPlay } from '#/web/pages/puzzles/use-goal-play';
 import { getProgressStore } from '#/web/progress/use-progress';

@@ -5,7 +5,7 @@ import { act } from 'react';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ms } from '#/course/author';
 import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
-import type { LivePuzzle, HarderGoal } from '#/course/schema/puzzle';
+import type { HarderGoal, LivePuzzle } from '#/course/schema/puzzle';
 import { AXIS_HEIGHT } from '#/web/timeline/draw-axis';
 import { REST_MS } from '#/web/timeline/LaneTargets';
 import { playFor, stubBrowser } from '#/web/ui/browser.fixture';
