@@ -113,7 +113,8 @@ async function solveArticle(
     if (index > 0) await button(sandbox, 'Next round').click();
     await expect(sandbox.getByRole('switch')).not.toBeChecked();
     await visit(sandbox, `the round ${id}, at its start`);
-    if (round.start) await button(sandbox, 'Show me').click();
+    await button(sandbox, round.start ? 'Show me' : 'Run the attack').click();
+    await skipToResult(sandbox);
     await expect(sandbox).toHaveAttribute('data-tone', 'broken');
     await visit(sandbox, `the round ${id}, broken`);
     await sandbox.getByRole('switch').click();

@@ -61,3 +61,25 @@ test.describe('on a phone', () => {
     await expect(feedback(frame)).toContainText('You broke it');
   });
 });
+
+test('a click on the switch counts while the run holds at its key moment @firefox', async ({ page }) => {
+  const frame = await openRound(page, 'cap', 'round-majority');
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await button(frame, 'Run the attack').click();
+  await expect(getByPart(frame, 'hold')).toBeVisible();
+  await frame.getByRole('switch').click();
+  await expect(frame.getByRole('switch')).toBeChecked();
+});
+
+test('all three faults are in sight, and the lanes above the movable one drag it too', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  const frame = await openRound(page, 'failover', 'round-both');
+  const bars = getByPart(frame, 'fault-bar');
+  for (const bar of await bars.all()) await expect(bar).toBeInViewport({ ratio: 0.9 });
+  const { x, y } = await getBox(bars.last());
+  await page.mouse.move(x + 30, y - 80);
+  await page.mouse.down();
+  await page.mouse.move(x + 330, y - 80, { steps: 5 });
+  await page.mouse.up();
+  await expect(feedback(frame)).toContainText('You broke it');
+});

@@ -6,7 +6,9 @@ const EPOCHS = [1, 2, 3];
 const NUMBERS = [1, 2, 3, 4, 5];
 const takeover = { type: 'persisted', key: 'membership', contains: true } as const;
 const copy = { type: 'sent', kind: 'replicate' } as const;
-const answers = ['B', 'C'].map((from) => ({ on: { type: 'sent', kind: 'status', from } }) as const);
+const answers = ['B', 'C'].map(
+  (from) => ({ on: { type: 'sent', kind: 'status', from }, label: 'answers' }) as const,
+);
 const otherReceipts = Object.entries(ORDER_IDS).map(
   ([name, id]) =>
     ({

@@ -28,6 +28,8 @@ const secondYes = { type: 'delivered', kind: 'Vote', contains: true, nth: 2 } as
 const yes = { type: 'sent', kind: 'Vote', contains: true } as const;
 const refusal = (from: string) => ({ ...yes, from, contains: false }) as const;
 const secondCrash = { type: 'crashed', node: 'S1', nth: 2 } as const;
+/** Two more elections fail before one has a winner. */
+const untilNewLeader = { ...timeline, untilUs: 8400 * ms };
 const crashesAfterVoting = run.inOrder({ ...yes, to: 'S2' }, secondCrash);
 const missesVoteRequest = run.has({ type: 'dropped', kind: 'RequestVote', reason: 'receiver down' });
 /** S1 loses its crown, and is then the only voter that the two candidates can reach. */
@@ -57,11 +59,12 @@ export default defineSandbox({
       attack: ['off majority', 'crash S1', 'cut S2 S3 from 1970ms to 4500ms'],
       round: {
         goal: 'The majority rule is off, so a candidate’s own vote is enough.',
-        prompt: 'S1 is down, and S2 and S3 can’t hear each other. Watch who leads.',
+        prompt: 'S1 is down, and for a while S2 and S3 can’t hear each other. Watch who leads.',
+        timeline: untilNewLeader,
         cures: [
           {
             ...say(
-              'S2 and S3 each had only their own vote, so neither won term 2. The price: no leader until they could talk.',
+              'S2 and S3 each had only their own vote, so neither won term 2. The price: a long time without a leader.',
               run.counts('elections won', 2),
               run.counts('leader’s term', { atLeast: 3 }),
             ),
@@ -84,6 +87,7 @@ export default defineSandbox({
         goal: 'A server may now vote twice. Get two leaders in one term.',
         start: ['off once', 'crash S1', 'delay S2 S3 20ms from 1970ms to 5700ms'],
         prompt: 'S1 is down. Slow the link between S2 and S3 with the slider.',
+        timeline: untilNewLeader,
         misses: [
           say(
             'S2’s request reached S3 before S3 timed out, so S2 was the only candidate. Can S3 run too?',
@@ -125,7 +129,7 @@ export default defineSandbox({
       round: {
         goal: 'A restart now erases a server’s vote. Get two leaders in one term.',
         start: [...leavesS1AsVoter, 'crash S1 from 4600ms to 4750ms'],
-        prompt: 'S2 and S3 both ask S1 for its vote. Drag S1’s short crash to a worse time.',
+        prompt: 'S2 and S3 both ask S1 for its vote. Drag S1’s second, short crash to a worse time.',
         timeline: { ...timeline, untilUs: 5000 * ms },
         misses: [
           say('S1 was down when a candidate asked, so it couldn’t vote twice.', missesVoteRequest),
@@ -171,9 +175,12 @@ export default defineSandbox({
     failures: [say('One term had several leaders', hasTwoLeaders), say('A server with old data was elected')],
   },
   price: {
-    text: 'In the end, a leader has a majority',
+    text: 'In the end, a leader can reach a majority',
     keptIf: not(anyOf(hasLeaders(0), lacksMajority)),
-    failures: [say('In the end, no server led', hasLeaders(0)), say('In the end, no leader had a majority')],
+    failures: [
+      say('In the end, no server led', hasLeaders(0)),
+      say('In the end, no leader could reach a majority'),
+    ],
   },
   reasons: [
     say(

@@ -58,7 +58,7 @@ export default defineSandbox({
       round: {
         goal: 'Without jitter, all phones wait equally long. Flood the service.',
         start: ['off jitter', 'delay phones service 200ms'],
-        prompt: 'Nothing crashes, but the link is slow for 1 s. Raise its delay with the slider.',
+        prompt: 'A phone calls again when its live scores stop. Delay the scores with the slider.',
         misses: [
           say(
             'The scores came late, but a phone calls only after 1.5 s without a score. Delay them more.',

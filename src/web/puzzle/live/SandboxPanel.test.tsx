@@ -74,6 +74,7 @@ describe('a round', () => {
   test('plays its attack without the safeguard, and is won once the same attack has failed with it', () => {
     open();
     expect([read('headline'), readSwitches()]).toEqual(['Round 1 of 2', [false]]);
+    press('Run the attack');
     press('Skip');
     expect(read('headline')).toBe('Broken');
     flip();

@@ -78,8 +78,9 @@ export function prepareTry({ system, module, moves, cue, isPreview, getResult }:
       Math.max(MIN_HOLD_MS, READING_MS_PER_CHARACTER * keyMoment.text.length),
     );
   if (result && !cue.showsResult) {
-    // The verdict shouldn't wait long for messages that change nothing any more.
-    const decidedUs = Math.max(run.history.at(-1)?.at ?? endUs, keyMoment?.atUs ?? 0);
+    // The verdict shouldn't wait long for messages that change nothing any more, or that lie beyond a fixed axis.
+    const axisEndUs = (system.hasFixedFaults && system.faultWindow?.toUs) || Infinity;
+    const decidedUs = Math.max(Math.min(run.history.at(-1)?.at ?? endUs, axisEndUs), keyMoment?.atUs ?? 0);
     player.fastForwardFrom(decidedUs + TAIL_SECONDS * setup.scenario.playbackUsPerSecond);
   }
   if (cue.previousTrace && !isUntouched) {
