@@ -12,7 +12,7 @@ const rounds = cluster.sandbox.switches.map((safeguard) => loadRound(cluster, sa
 const disk = rounds[2] as LoadedRound;
 const parse = (...ids: string[]) => parseTry(disk.system, disk.module, ids) as readonly LiveMove[];
 const crashAt = (fromMs: number) => `crash S1 from ${fromMs}ms to ${fromMs + 150}ms`;
-const others = ['cut S2 S3', 'crash S1 from 1970ms to 3000ms'];
+const others = ['cut S2 S3 from 1970ms to 4450ms', 'crash S1 from 1970ms to 3000ms'];
 
 describe('findHandle', () => {
   test.each([
@@ -36,7 +36,7 @@ describe('findHandle', () => {
 test('a round allows its own handle and switch, and nothing else', () => {
   const allows = (...ids: string[]) => isWithinRound(disk, parse(...ids));
   expect(allows(...others, crashAt(3300))).toBe(true);
-  expect(allows('off disk', 'cut S2 S3 from 2500ms', others[1] as string, crashAt(4600))).toBe(false);
+  expect(allows('off disk', 'cut S2 S3 from 2070ms to 4550ms', others[1] as string, crashAt(4600))).toBe(false);
   expect(allows('off once', ...others, crashAt(3300))).toBe(false);
   expect(allows('off disk', ...others)).toBe(false);
 });
