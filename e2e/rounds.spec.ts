@@ -29,7 +29,7 @@ test('the keyboard wins a round, which outlasts a reload, and leads to the quiz 
   await page.reload();
   await waitForPage(page);
   await expect(feedback(await revealSandbox(page))).toContainText('Protected');
-  await getByPart(frame, 'action').getByText('Go to the quiz').press('Enter');
+  await getByPart(frame, 'action').getByText('To the quiz').press('Enter');
   await expect(getByPart(page, 'quiz')).toBeInViewport();
 });
 
