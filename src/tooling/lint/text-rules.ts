@@ -59,6 +59,18 @@ const typeSuppressions: Rule = {
   ],
 };
 
+/** Each change inside the element with `:has()` then restyles all parts of the page, and a stage changes all the time. */
+const costlyHasRules: Rule = {
+  name: 'no :has() before a data-part',
+  fix: 'end the selector in a class, or let the component set a class instead of :has()',
+  check: forbid(/:has\([^{};]*\[data-part[^{};]*\{/g, (path) => path.endsWith('.css')),
+  invalid: [
+    example('a part after it', 'src/web/a.css', 'body:has(.page) [data-part="header"] {\n}'),
+    example('a part in it', 'src/web/a.css', '.frame:has([data-part="meter"]) {\n}'),
+  ],
+  valid: [example('a child with a class', 'src/web/a.css', '.trial:has(> .caption) {\n}')],
+};
+
 /** The Content Security Policy blocks inline styles. Biome checks components, but cannot read MDX. */
 const mdxInlineStyles: Rule = {
   name: 'no inline styles in lesson pages',
@@ -106,6 +118,7 @@ export const textRules: readonly Rule[] = [
   machinePaths,
   todoComments,
   typeSuppressions,
+  costlyHasRules,
   mdxInlineStyles,
   universalAfterHas,
   liveRegions,

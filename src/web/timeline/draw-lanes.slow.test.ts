@@ -14,7 +14,7 @@ import { findMisplacedLabels, findMissingLabels } from './find-lane-defects.fixt
 
 /** The timeline's width, and the height of its lanes, on a low laptop and on a phone. */
 const SIZES = [
-  { name: 'a laptop', width: 860, getHeight: (lanes: number) => 47 + 23 * Math.max(3.7, lanes) },
+  { name: 'a laptop', width: 928, getHeight: (lanes: number) => 47 + 20 * Math.max(3.7, lanes) },
   { name: 'a phone', width: 364, getHeight: () => 220 },
 ];
 /** What the rows of further faults take from that height, as in `Timeline.module.css`. */

@@ -14,6 +14,13 @@ export interface TimelineRange {
 /** About how many places a dragged or stepped value can take. */
 const GRID_POINTS = 100;
 
+/** A run that is only watched fills at least this share of its axis. */
+const MIN_RUN_SHARE = 0.7;
+
+/** Returns the end of an axis that reaches `wantedUs`, unless a run from `fromUs` to `endUs` would look lost on it. */
+export const fitAxisEnd = (fromUs: number, endUs: number, wantedUs: number): number =>
+  Math.max(endUs, Math.min(wantedUs, Math.round(fromUs + (endUs - fromUs) / MIN_RUN_SHARE)));
+
 /** Returns 0 for the axis's start and 1 for its end. */
 export const toShare = ({ from, to }: TimelineRange, value: number): number => (value - from) / (to - from);
 

@@ -22,7 +22,7 @@ interface RunChartProps {
   limits?: readonly Limit[] | undefined;
   /** The virtual time at the right edge. */
   untilUs: Micros;
-  /** The whole run's, once its end has been seen. Until then, the chart grows as the run plays. */
+  /** The whole run's, unless that would give a try's result away. Without it, the chart grows as the run plays. */
   history: readonly HistoryEvent[] | undefined;
   /** True while a slider is held. Such a run doesn't become the previous try. */
   isPreview: boolean;

@@ -18,6 +18,7 @@ import { buildConfig } from '#/engine/scenario/build-config';
 import type { Player } from '#/web/player';
 import { PlayerProvider } from '#/web/stage/player-context';
 import { Timeline, type TimelineProps } from '#/web/timeline/Timeline';
+import { fitAxisEnd } from '#/web/timeline/timeline-range';
 import { RunChart } from '../chart/RunChart';
 import type { MovePlayback } from '../playback/playback';
 import { StepTimeline } from '../playback/StepTimeline';
@@ -78,22 +79,25 @@ function DayTimeline({
     };
   }, [puzzle, player, setup, spec]);
   const playhead = usePlayhead(player, stopUs, other?.player);
-  const endUs = puzzle.chart ? setup.scenario.stop.atUs : Math.max(playhead.end, spec?.untilUs ?? 0);
-  const to = useAxisEnd(endUs, isSliding);
+  const from = getStartUs(setup.scenario);
+  const wantedUs = spec?.untilUs ?? 0;
+  const endUs = puzzle.chart ? setup.scenario.stop.atUs : fitAxisEnd(from, playhead.end, wantedUs);
+  // The runs under a held slider share one axis.
+  const to = Math.max(useAxisEnd(endUs, isSliding), isSliding ? wantedUs : 0);
   const chart = puzzle.chart && (
     <RunChart
       chart={puzzle.chart}
       limits={trial.limits}
       trialIndex={index}
       untilUs={to}
-      history={extent === 'whole' || runs[0].hasEnded ? history : undefined}
+      history={extent !== 'played' || runs[0].hasEnded ? history : undefined}
       isPreview={isSliding}
     />
   );
   return (
     <PlayerProvider value={player}>
       <Timeline
-        axis={{ from: getStartUs(setup.scenario), to, unit: 'time' }}
+        axis={{ from, to, unit: 'time' }}
         playhead={playhead}
         extent={extent}
         diagram={diagram}

@@ -202,7 +202,7 @@ function FittedStage({
     [player, layout, reaction],
   );
   const canAct = onMove !== undefined;
-  const nodeActions = useMemo(() => (canAct ? placeNodeActions(play, model) : []), [play, model, canAct]);
+  const nodeActions = useMemo(() => (canAct ? placeNodeActions(play, layout) : []), [play, layout, canAct]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the places are those of one layout.
   const placements = useMemo(() => new WeakMap<Play, readonly Pile[]>(), [layout]);
   const earlierPiles = (play.previous && placements.get(play.previous)) ?? [];

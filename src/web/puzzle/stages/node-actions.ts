@@ -2,10 +2,12 @@
 
 import type { Play } from '#/course/puzzles/play';
 import type { PuzzleAction } from '#/course/schema/puzzle';
+import type { Layout } from '#/engine/presentation/scenes';
 import type { Box } from '#/web/drawing/place-labels';
 import { measureTag } from '#/web/stage/marks/draw-marks';
 import { placeBesideNode, placeTags } from '#/web/stage/marks/place-tags';
-import type { StageModel } from '#/web/stage/model/stage-model';
+import { createStageModel } from '#/web/stage/model/stage-model';
+import { createPlayPlayer } from '../playback/create-play-player';
 
 /** A longer label would be wider than its node. */
 const MAX_LABEL_LENGTH = 16;
@@ -28,16 +30,29 @@ export function listNodeActions({ network: { rules, scenario } }: Play): readonl
   );
 }
 
-/** Returns those that are possible now, each with its node's place and the box of a button beside it. */
-export function placeNodeActions(play: Play, model: StageModel) {
-  const actions = listNodeActions(play);
+/** Places each action's button beside its node, on the play's first stage. */
+function placeButtons(start: Play, layout: Layout) {
+  const model = createStageModel(createPlayPlayer(start), layout);
   const taken: Box[] = [...placeTags(model)];
-  return play.listMoves().flatMap((next) => {
-    if (next.type !== 'action' || !actions.includes(next.action)) return [];
-    const place = model.nodes.find(({ id }) => id === getActionNode(next.action))?.place;
+  return listNodeActions(start).flatMap((action) => {
+    const place = model.nodes.find(({ id }) => id === getActionNode(action))?.place;
     if (!place) return [];
-    const tag: Box = placeBesideNode(model, taken, place, measureTag(next.action.label));
+    const tag: Box = placeBesideNode(model, taken, place, measureTag(action.label));
     taken.push(tag);
-    return { move: next, place, tag };
+    return { action, place, tag };
+  });
+}
+
+const buttonsByStart = new WeakMap<Play, Partial<Record<Layout, ReturnType<typeof placeButtons>>>>();
+
+/** Returns those that are possible now, each with its node's place and the box of its button, which never moves. */
+export function placeNodeActions(play: Play, layout: Layout) {
+  if (listNodeActions(play).length === 0) return [];
+  const start = play.path[0] as Play;
+  const buttons = buttonsByStart.get(start)?.[layout] ?? placeButtons(start, layout);
+  buttonsByStart.set(start, { ...buttonsByStart.get(start), [layout]: buttons });
+  return play.listMoves().flatMap((move) => {
+    const button = move.type === 'action' && buttons.find(({ action }) => action === move.action);
+    return button ? { move, place: button.place, tag: button.tag } : [];
   });
 }

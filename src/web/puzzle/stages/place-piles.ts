@@ -149,7 +149,7 @@ export function placePiles(
   const obstacles = [
     ...listSceneBoxes(model),
     ...placeTags(model),
-    ...placeNodeActions(play, model).map(({ tag }) => tag),
+    ...placeNodeActions(play, model.layout).map(({ tag }) => tag),
   ];
   const targetSize = move([0, 0], [1, 1], Math.max(RING_SIZE + 4, TARGET_PX / scale));
   const shown = [play.position.waiting, lost]

@@ -75,6 +75,7 @@ export interface StageModel {
   readonly turned?: { readonly node: NodeId; readonly offsetUs: Micros; readonly at: Micros } | undefined;
   readonly scene: Scene;
   readonly sceneRun: SceneRun;
+  readonly layout: Layout;
   readonly size: Point;
   readonly view: View;
   /** Only those without a `host`. */
@@ -380,7 +381,7 @@ export function createStageModel(player: Player, layout: Layout): StageModel {
       return createNode(player, node, places.get(node.id) as NodePlace, hasDial);
     });
   const cracks = createCracks(player, links, [...places.values()], size);
-  return { scene, sceneRun, size, view, nodes, links, cracks, marks, sharedLoss };
+  return { scene, sceneRun, layout, size, view, nodes, links, cracks, marks, sharedLoss };
 }
 
 /** A link as a message travels it. */

@@ -162,14 +162,18 @@ function FirstStep({ item, isFirstTask }: { item: ChecklistItem; isFirstTask: bo
   );
 }
 
-/** Prints only the checklist. */
+const listAncestors = (element: Element | null): readonly Element[] =>
+  element?.parentElement ? [element.parentElement, ...listAncestors(element.parentElement)] : [];
+
+/** Prints only the checklist. It marks its ancestors, because a `:has()` rule for them would slow every stage. */
 function PrintButton() {
   const [isPrinting, setIsPrinting] = useState(false);
   useEffect(() => {
     if (!isPrinting) return;
-    document.documentElement.dataset.print = 'checklist';
+    const around = listAncestors(document.querySelector('[data-part=checklist]'));
+    for (const element of around) element.toggleAttribute('data-prints-part', true);
     window.print();
-    delete document.documentElement.dataset.print;
+    for (const element of around) element.removeAttribute('data-prints-part');
     setIsPrinting(false);
   }, [isPrinting]);
   return <Button onClick={() => setIsPrinting(true)}>Print</Button>;
