@@ -155,12 +155,12 @@ test('the Lab shows stage, settings and timeline together on a laptop', async ({
 test('on a phone, the result moves no stage, and the description and all promises open', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   const lab = await openEmbed(page, 'correct');
-  const readHeight = async () => (await getByPart(lab, 'head').boundingBox())?.height;
+  const readStage = () => getByPart(lab, 'stage-area').boundingBox();
   await expect(getByPart(lab, 'headline')).toHaveText('No result yet');
-  const height = await readHeight();
+  const stage = await readStage();
   await seekToEnd(lab);
   await expect(getByPart(lab, 'headline')).toHaveText('Broken');
-  expect(await readHeight()).toBe(height);
+  expect(await readStage()).toEqual(stage);
   await button(lab, /^8 more/).click();
   await expect(lab.getByRole('group', { name: 'more promises' }).getByRole('listitem')).toHaveCount(10);
   await button(lab, 'About this system').click();

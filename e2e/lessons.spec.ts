@@ -7,6 +7,7 @@ import { sample } from '../src/engine/sim/testing/sample.fixture';
 import { button, getByPart, openEmbed, openLesson } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { feedback, readSolvedPuzzles, skipToResult, solvePuzzle } from './support/frame';
+import { measureOverflow, watchControls } from './support/frame-layout';
 import { pointerDriver } from './support/input-driver';
 import { openArticle, openFolds, revealPuzzle, revealQuiz, revealSandbox } from './support/lesson-puzzles';
 import { lessonSlugs, listArticlePuzzleIds, sampleLessonVariants, sampleSlugs } from './support/lesson-slugs';
@@ -93,6 +94,7 @@ const FIREFOX_LESSONS = ['neither', 'cascading'];
 
 const LOW_PHONE = { width: 390, height: 664 };
 const LAPTOP = { width: 1366, height: 650 };
+const SIZES = [LOW_PHONE, LAPTOP, { width: 1440, height: 900 }, { width: 844, height: 390 }];
 
 /** Wins each puzzle of an article as a new learner, and visits its frame at each step. Then wins the sandbox's rounds. */
 async function solveArticle(
@@ -150,20 +152,25 @@ async function expectReadableOpening(page: Page, slug: string): Promise<Locator>
 }
 
 // Every run wins every puzzle in its article, at one size at least.
-for (const [slug, size] of sampleLessonVariants([LOW_PHONE, LAPTOP, { width: 844, height: 390 }], 3)) {
-  test(`lesson ${slug}: its puzzles fit the window and are readable (${size.width} px)`, async ({
+for (const [slug, size] of sampleLessonVariants(SIZES, SIZES.length)) {
+  test(`lesson ${slug}: its puzzles fit the window, stay in place and are readable (${size.width} px)`, async ({
     page,
     axe,
   }) => {
     await page.setViewportSize(size);
     let startHeight = 0;
+    let findMovedControls = async (): Promise<string[]> => [];
     await solveArticle(page, slug, async (frame, state) => {
       const { height } = await getBox(getByPart(frame, 'stage-area'));
-      if (/at its start|after the first attack/.test(state)) startHeight = height;
-      // A dilemma ends with a table, in place of its stage and timeline. The lanes may also have replaced the stage.
+      if (/at its start|after the first attack/.test(state)) {
+        startHeight = height;
+        findMovedControls = await watchControls(frame);
+      }
+      softExpect(await findMovedControls(), `controls of ${state}`).toEqual([]);
+      // The lanes may have replaced the stage.
       if (size.height > 500 && (await frame.locator('[data-part=timeline]:not([data-expanded])').count()) > 0)
         softExpect(Math.abs(height - startHeight), `resizing of the stage of ${state}`).toBeLessThan(2);
-      softExpect((await getBox(frame)).height, `height of ${state}`).toBeLessThanOrEqual(size.height);
+      softExpect(await measureOverflow(frame), `overflow of ${state}`).toBe(0);
       softExpect(
         await page.evaluate(() => document.documentElement.scrollWidth),
         `page width of ${state}`,

@@ -159,18 +159,6 @@ export function SystemFrame({
         />
       </div>
       {isPrinting && isStarted && <PrintedTable system={system} table={table} />}
-      <Toolbar
-        system={system}
-        savedKey={savedKey}
-        example={example}
-        table={table}
-        selection={selection}
-        isHidden={!isStarted}
-        onAdd={add}
-        onEdit={edit}
-        onUndo={undoStack.length > 0 ? undo : null}
-        onOpen={onOpen}
-      />
       <div className={cx(styles.rail, selection && styles.sheet)}>
         {selection ? (
           <SelectionPanel
@@ -211,6 +199,20 @@ export function SystemFrame({
             onOpen={onOpen}
           />
         )}
+        <Toolbar
+          system={system}
+          savedKey={savedKey}
+          example={example}
+          table={table}
+          selection={selection}
+          replay={replay}
+          playhead={playhead}
+          isHidden={!isStarted}
+          onAdd={add}
+          onEdit={edit}
+          onUndo={undoStack.length > 0 ? undo : null}
+          onOpen={onOpen}
+        />
       </div>
     </section>
   );

@@ -1,9 +1,11 @@
-/** The buttons below the diagram. */
+/** The rail's last row, which begins with playback, as in a puzzle. */
 
 import { useState } from 'react';
+import { useStore } from 'zustand';
 import { EXAMPLES, type ExampleId } from '#/course/system/examples';
 import { formatMarkdown, PART_TYPE_NAMES } from '#/course/system/markdown';
 import { cleanName, encodeSystem, LINK_PREFIX } from '#/course/system/parse-system';
+import type { Replay } from '#/course/system/replay';
 import {
   createPart,
   getPart,
@@ -30,6 +32,8 @@ import {
   Menu,
   type MenuEntry,
   MoreIcon,
+  PauseIcon,
+  PlayIcon,
   PlusIcon,
   UndoIcon,
   useToast,
@@ -38,6 +42,7 @@ import { NameField } from './rail/fields';
 import styles from './SystemFrame.module.css';
 import { addSystem, deleteSystem, saveSystem } from './saved-systems';
 import type { Selection } from './selection';
+import { getEndS, getHoldS, type Playhead } from './use-playhead';
 import type { TableState } from './use-table';
 
 interface ToolbarProps {
@@ -46,7 +51,10 @@ interface ToolbarProps {
   example: ExampleId | null;
   table: TableState;
   selection: Selection | null;
-  /** Keeps its room, so that the diagram doesn't move when it appears. */
+  /** Null while no fault plays. */
+  replay: Replay | null;
+  playhead: Playhead;
+  /** Keeps its room, so that nothing moves when it appears. */
   isHidden: boolean;
   onAdd: (type: PartType, caller: string) => void;
   onEdit: (system: System) => void;
@@ -73,6 +81,31 @@ function listNewParts({ system, selection, onAdd }: ToolbarProps): MenuEntry[] {
       }),
     ),
   ];
+}
+
+function PlayButton({ replay, playhead }: Pick<ToolbarProps, 'replay' | 'playhead'>) {
+  const label = useStore(playhead, ({ timeS, isPlaying }) => {
+    if (!replay) return 'Play';
+    if (isPlaying) return 'Pause';
+    if (timeS >= getEndS(replay)) return 'Replay';
+    return Math.abs(timeS - getHoldS(replay)) < 0.001 ? 'Repair' : 'Play';
+  });
+  const toggle = () =>
+    playhead.setState(({ timeS }) => ({
+      timeS: label === 'Replay' ? 0 : timeS,
+      isPlaying: label !== 'Pause',
+    }));
+  return (
+    <Button
+      variant="quiet"
+      className={styles.play}
+      unavailable={!replay}
+      icon={label === 'Pause' ? <PauseIcon size={16} /> : <PlayIcon size={16} />}
+      onClick={toggle}
+    >
+      {label}
+    </Button>
+  );
 }
 
 export function Toolbar(props: ToolbarProps) {
@@ -110,6 +143,7 @@ export function Toolbar(props: ToolbarProps) {
 
   return (
     <div className={cx(styles.toolbar, props.isHidden && styles.hidden)} data-part="toolbar">
+      <PlayButton replay={props.replay} playhead={props.playhead} />
       {!example && <Menu label="Add a part" icon={<PlusIcon size={18} />} items={listNewParts(props)} />}
       <IconButton label="Undo" icon={<UndoIcon />} unavailable={!onUndo} onClick={() => onUndo?.()} />
       <Button variant="quiet" className={styles.share} onClick={() => setDialog('share')}>

@@ -130,7 +130,10 @@ function* listPlayFrames(id: string, play: Play, reaction?: Reaction): Generator
     ]);
     const boxes = [
       ...held,
-      ...placeNodeActions(play, screen.layout).map(({ move, tag }) => ({ name: `button “${move.id}”`, ...tag })),
+      ...placeNodeActions(play, screen.layout).map(({ move, tag }) => ({
+        name: `button “${move.id}”`,
+        ...tag,
+      })),
     ];
     const shapes = [
       ...drawTimersAndDials(model, run.now()),

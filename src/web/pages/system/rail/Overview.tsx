@@ -124,6 +124,9 @@ export function Overview({
   );
   return (
     <div className={styles.body}>
+      <p data-part="prompt">
+        <b>Select a box to watch it fail, or an arrow’s label to change that call.</b>
+      </p>
       <RateNotice system={system} onEdit={onEdit} />
       {guess && table.isDone && (
         <Status className={styles.guess}>{judgeGuess(system, table.rows, guess)}</Status>
@@ -135,14 +138,7 @@ export function Overview({
           {listed.map(renderRow)}
         </div>
       )}
-      {example ? (
-        <p>
-          Select a box to watch it fail. Select an arrow’s label to change that call. Calls must still work
-          when nothing fails.
-        </p>
-      ) : (
-        legend
-      )}
+      {example ? <p className={styles.note}>Calls must still work when nothing fails.</p> : legend}
       {example && <Hint example={example} />}
     </div>
   );

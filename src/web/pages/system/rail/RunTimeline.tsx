@@ -10,8 +10,8 @@ import type { Shares } from '#/course/system/run/shares';
 import type { System } from '#/course/system/system';
 import { formatDuration } from '#/engine/text';
 import { ms } from '#/engine/units';
-import { attachUnits, Button, PauseIcon, PlayIcon } from '#/web/ui';
-import { getEndS, getHoldS, type Playhead } from '../use-playhead';
+import { attachUnits } from '#/web/ui';
+import type { Playhead } from '../use-playhead';
 import styles from './RunTimeline.module.css';
 
 const STATUSES = ['failed', 'slow', 'served'] as const;
@@ -62,28 +62,6 @@ function Scrubber({ replay, playhead }: PlayheadProps) {
   );
 }
 
-function PlayButton({ replay, playhead }: PlayheadProps) {
-  const label = useStore(playhead, ({ timeS, isPlaying }) => {
-    if (isPlaying) return 'Pause';
-    if (timeS >= getEndS(replay)) return 'Replay';
-    return Math.abs(timeS - getHoldS(replay)) < 0.001 ? 'Repair' : 'Play';
-  });
-  const toggle = () =>
-    playhead.setState(({ timeS }) => ({
-      timeS: label === 'Replay' ? 0 : timeS,
-      isPlaying: label !== 'Pause',
-    }));
-  return (
-    <Button
-      className={styles.play}
-      icon={label === 'Pause' ? <PauseIcon size={16} /> : <PlayIcon size={16} />}
-      onClick={toggle}
-    >
-      {label}
-    </Button>
-  );
-}
-
 interface RunTimelineProps {
   system: System;
   measures: Measures;
@@ -121,7 +99,6 @@ export function RunTimeline({ system, measures, replay, playhead }: RunTimelineP
         )}
         {replay && <Scrubber replay={replay} playhead={playhead} />}
       </div>
-      {replay && <PlayButton replay={replay} playhead={playhead} />}
       <p className={styles.legend} aria-hidden="true">
         <span data-status="served">served in {formatDuration(system.users.slowMs * ms)}</span>
         <span data-status="slow">slow</span>
