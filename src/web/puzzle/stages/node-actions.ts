@@ -5,12 +5,14 @@ import type { PuzzleAction } from '#/course/schema/puzzle';
 import type { Layout } from '#/engine/presentation/scenes';
 import type { Box } from '#/web/drawing/place-labels';
 import { measureTag } from '#/web/stage/marks/draw-marks';
+import { listSceneBoxes } from '#/web/stage/marks/mark-boxes';
 import { placeBesideNode, placeTags } from '#/web/stage/marks/place-tags';
 import { createStageModel } from '#/web/stage/model/stage-model';
 import { createPlayPlayer } from '../playback/create-play-player';
 
 /** A longer label would be wider than its node. */
 const MAX_LABEL_LENGTH = 16;
+const LOOKAHEAD_MOVES = 5;
 
 /** Returns the node on which an action starts, if it isn't a link. */
 const getActionNode = ({ commands: [first] }: PuzzleAction): string | undefined =>
@@ -30,11 +32,30 @@ export function listNodeActions({ network: { rules, scenario } }: Play): readonl
   );
 }
 
-/** Places each action's button beside its node, on the play's first stage. */
+/** Lists the plays after each first move, and after the first move on offer again and again. */
+function listLikelyPlays(start: Play): readonly Play[] {
+  const plays = start.listMoves().map((move) => start.after(move));
+  for (let play = plays[0]; play && play.moves.length < LOOKAHEAD_MOVES; ) {
+    const [move] = play.listMoves();
+    play = move && play.after(move);
+    if (play) plays.push(play);
+  }
+  return plays;
+}
+
+/** Places each action's button beside its node, clear of what the stage is likely to show while it is on offer. */
 function placeButtons(start: Play, layout: Layout) {
-  const model = createStageModel(createPlayPlayer(start), layout);
-  const taken: Box[] = [...placeTags(model)];
-  return listNodeActions(start).flatMap((action) => {
+  const toModel = (play: Play) => createStageModel(createPlayPlayer(play), layout);
+  const model = toModel(start);
+  const actions = listNodeActions(start);
+  const later = listLikelyPlays(start)
+    .filter((play) => play.listMoves().some((move) => move.type === 'action' && actions.includes(move.action)))
+    .map(toModel);
+  const taken: Box[] = [
+    ...placeTags(model),
+    ...later.flatMap((other) => [...placeTags(other), ...listSceneBoxes(other)]),
+  ];
+  return actions.flatMap((action) => {
     const place = model.nodes.find(({ id }) => id === getActionNode(action))?.place;
     if (!place) return [];
     const tag: Box = placeBesideNode(model, taken, place, measureTag(action.label));
