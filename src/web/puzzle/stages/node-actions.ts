@@ -32,24 +32,23 @@ export function listNodeActions({ network: { rules, scenario } }: Play): readonl
   );
 }
 
-/** Lists the plays after each first move, and after the first move on offer again and again. */
-function listLikelyPlays(start: Play): readonly Play[] {
-  const plays = start.listMoves().map((move) => start.after(move));
-  for (let play = plays[0]; play && play.moves.length < LOOKAHEAD_MOVES; ) {
-    const [move] = play.listMoves();
-    play = move && play.after(move);
-    if (play) plays.push(play);
-  }
-  return plays;
+/** Lists a play, and those that follow from it by waiting. */
+function listWaits(play: Play): readonly Play[] {
+  const wait = play.moves.length < LOOKAHEAD_MOVES && play.listMoves().find(({ type }) => type === 'wait');
+  return wait ? [play, ...listWaits(play.after(wait))] : [play];
 }
 
-/** Places each action's button beside its node, clear of what the stage is likely to show while it is on offer. */
+/** Places each action's button beside its node, clear of what the stage shows after any first move and some waiting. */
 function placeButtons(start: Play, layout: Layout) {
   const toModel = (play: Play) => createStageModel(createPlayPlayer(play), layout);
   const model = toModel(start);
   const actions = listNodeActions(start);
-  const later = listLikelyPlays(start)
-    .filter((play) => play.listMoves().some((move) => move.type === 'action' && actions.includes(move.action)))
+  const later = start
+    .listMoves()
+    .flatMap((move) => listWaits(start.after(move)))
+    .filter((play) =>
+      play.listMoves().some((move) => move.type === 'action' && actions.includes(move.action)),
+    )
     .map(toModel);
   const taken: Box[] = [
     ...placeTags(model),
