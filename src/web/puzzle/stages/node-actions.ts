@@ -2,17 +2,20 @@
 
 import type { Play } from '#/course/puzzles/play';
 import type { PuzzleAction } from '#/course/schema/puzzle';
+import type { Point } from '#/engine/contracts';
 import type { Layout } from '#/engine/presentation/scenes';
 import type { Box } from '#/web/drawing/place-labels';
 import { measureTag } from '#/web/stage/marks/draw-marks';
 import { listSceneBoxes } from '#/web/stage/marks/mark-boxes';
-import { placeBesideNode, placeTags } from '#/web/stage/marks/place-tags';
+import { listWireBoxes, placeBesideNode, placeTags } from '#/web/stage/marks/place-tags';
 import { createStageModel } from '#/web/stage/model/stage-model';
 import { createPlayPlayer } from '../playback/create-play-player';
 
 /** A longer label would be wider than its node. */
 const MAX_LABEL_LENGTH = 16;
 const LOOKAHEAD_MOVES = 5;
+/** Messages wait on their wires, with their labels beside them. */
+const WIRE_ROOM: Point = [40, 76];
 
 /** Returns the node on which an action starts, if it isn't a link. */
 const getActionNode = ({ commands: [first] }: PuzzleAction): string | undefined =>
@@ -52,6 +55,7 @@ function placeButtons(start: Play, layout: Layout) {
     .map(toModel);
   const taken: Box[] = [
     ...placeTags(model),
+    ...model.links.flatMap((link) => (link.isQuiet ? [] : listWireBoxes(link, WIRE_ROOM))),
     ...later.flatMap((other) => [...placeTags(other), ...listSceneBoxes(other)]),
   ];
   return actions.flatMap((action) => {

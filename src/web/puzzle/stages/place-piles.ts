@@ -13,9 +13,9 @@ import {
   type Segment,
   subtract,
 } from '#/web/drawing/geometry';
-import { type Box, getOverlap, grow, moveInside, sumOverlaps } from '#/web/drawing/place-labels';
+import { type Box, getBoxGap, getOverlap, grow, moveInside, sumOverlaps } from '#/web/drawing/place-labels';
 import { group, type Shape } from '#/web/drawing/shapes';
-import { listSceneBoxes } from '#/web/stage/marks/mark-boxes';
+import { listSceneBoxes, listTextBoxes } from '#/web/stage/marks/mark-boxes';
 import { listStrokeBoxes, listWireBoxes, placeTags } from '#/web/stage/marks/place-tags';
 import { findRoute, type Route, type StageModel } from '#/web/stage/model/stage-model';
 import {
@@ -55,6 +55,8 @@ const COSTS = {
   lane: 3,
   offWire: 400,
   progress: 120,
+  /** A label that is nearer to one of the scene's texts than to its ring. */
+  stray: 300,
   moving: 30,
   side: 1,
 };
@@ -92,6 +94,7 @@ function listPlaces(
     link.isQuiet && link !== route.link ? [] : listWireBoxes(link, [8, 8]),
   );
   const labelObstacles = [...obstacles, ...listStrokeBoxes(model)];
+  const texts = listTextBoxes(model.marks);
   const normal = getNormal([route.getPoint(0, 0), route.getPoint(1, 0)]);
   const sides = [normal, move([0, 0], normal, -1), ...LABEL_SIDES];
   return cross(LANES, PROGRESSES)
@@ -114,9 +117,16 @@ function listPlaces(
           model.size,
         );
         const covered = sumOverlaps(grow(box, margin), nearObstacles) + getOverlap(box, ring);
+        const ownGap = getBoxGap(box, ring) - LABEL_MARGIN;
+        const isStray = ownGap > 0 && texts.some((text) => getBoxGap(box, text) < ownGap);
         return {
           boxes: [ring, box],
-          cost: cost + COSTS.side * rank + COSTS.cover * covered + COSTS.wire * sumOverlaps(box, nearWires),
+          cost:
+            cost +
+            (isStray ? COSTS.stray : 0) +
+            COSTS.side * rank +
+            COSTS.cover * covered +
+            COSTS.wire * sumOverlaps(box, nearWires),
         };
       });
     })
