@@ -53,7 +53,7 @@ const COSTS = {
   target: 0.05,
   wire: 0.15,
   lane: 3,
-  offWire: 400,
+  offWire: 700,
   progress: 120,
   /** A label that is nearer to one of the scene's texts than to its ring. */
   stray: 300,
