@@ -94,8 +94,22 @@ export default defineSandbox({
       round: {
         goal: 'Payments saves the key first, and charges later. Get Nora a free pizza.',
         start: ['off transaction', 'crash till from 300ms to 350ms'],
-        prompt: 'Payments crashes, and restarts 50 ms later. Drag the crash to a worse time.',
-        timeline: { ...timeline, untilUs: 480 * ms },
+        prompt: 'Payments crashes, and restarts 50 ms later. Drag the “Payments down” bar to a worse time.',
+        timeline: {
+          ...timeline,
+          untilUs: 480 * ms,
+          bars: [],
+          marks: [
+            { on: { type: 'persisted', key: 'keys' }, label: 'saves key 1', tone: 'stored' },
+            {
+              on: charge,
+              label: 'commits key and charge',
+              tone: 'stored',
+              when: [not(used('off transaction'))],
+            },
+            ...timeline.marks,
+          ],
+        },
         misses: [
           say(
             'Payments had saved the key and charged before it crashed. Can the crash come between those two writes?',
@@ -137,7 +151,7 @@ export default defineSandbox({
       attack: ['off index', 'late order 1 phone>till 170ms'],
       round: {
         goal: 'The database now accepts the same key twice. Make Nora pay twice.',
-        start: ['off index', 'late order 1 phone>till 30ms'],
+        start: ['off index', 'late order 1 phone>till 60ms'],
         prompt: 'Nora’s first try is a little late. Drag the head of its arrow, so that it meets her retry.',
         timeline: { ...timeline, untilUs: 520 * ms },
         misses: [
@@ -146,7 +160,7 @@ export default defineSandbox({
             deliversOneTry,
           ),
           say(
-            'The first try had saved key 1 before the retry arrived. Make it later: a charge takes only 80 ms.',
+            'The first try had saved key 1 before the retry arrived. Let the two arrive less than 80 ms apart.',
             run.inOrder(charge, { ...tryArrives, message: 2 }),
           ),
           say(
@@ -216,14 +230,17 @@ export default defineSandbox({
     },
     {
       ...say(
-        'Her second press made key 2, which looks like a second pizza. No receipt for either key reached her.',
+        'Nora’s second press made key 2, which looks like a second pizza. No receipt for either key reached her.',
         ...chargesBothKeys,
         not(hasReceipt),
       ),
       keyMoment: bringsNewKey,
     },
     {
-      ...say('Her second press made key 2. To Payments, that looks like a second pizza.', ...chargesBothKeys),
+      ...say(
+        'Nora’s second press made key 2. To Payments, that looks like a second pizza.',
+        ...chargesBothKeys,
+      ),
       keyMoment: bringsNewKey,
     },
     {
