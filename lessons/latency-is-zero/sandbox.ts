@@ -131,7 +131,11 @@ export default defineSandbox({
               run.counts('trips', 1),
               run.counts('requests', 2),
             ),
-            keyMoment: travelTogether,
+            keyMoment: keyMoment(
+              { after: { type: 'delivered', kind: 'request', nth: 2 } },
+              'The server has both requests before its first answer leaves.',
+              run.has({ type: 'sent', kind: 'answer' }, 0),
+            ),
           },
         ],
       },
@@ -142,16 +146,18 @@ export default defineSandbox({
       off: { params: { hedgeUs: 0 } },
       attack: ['off hedge', 'late answer 2 server>phone 1100ms'],
       round: {
-        goal: 'The phone never asks again. Make Nora wait over 1 s with one late answer.',
+        goal: 'The phone never asks again. Make Nora wait over 1 s.',
         start: ['off hedge', 'late answer 2 server>phone 200ms'],
-        prompt: 'One of the two answers is a little late. Drag the head of its arrow to the right.',
-        timeline: { ...timeline, untilUs: 1400 * ms },
-        misses: [
-          say(
-            'The menu was complete with its later answer, after {wait}. Drag that answer beyond 1 s.',
-            isLoaded,
-          ),
-        ],
+        prompt: 'The second answer is a little late. Drag the head of its arrow to the right.',
+        timeline: {
+          ...timeline,
+          untilUs: 1400 * ms,
+          arrows: [
+            { on: { type: 'sent', kind: 'answer', message: 2 }, label: 'second answer', isDeciding: true },
+            ...timeline.arrows,
+          ],
+        },
+        misses: [say('Nora had the whole menu after {wait}. Drag the second answer beyond 1 s.', isLoaded)],
         breaks: [
           {
             ...say(
@@ -164,7 +170,7 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'After 300 ms, the phone asked again, and the new answer overtook the late one. The price: the server repeated its work.',
+              'After 300 ms, the phone asked again, and the new answer overtook the late one. The price: 3 requests instead of 2.',
               asksAgain,
               isLoaded,
               run.has({ type: 'sent', kind: 'answer' }, 3),
