@@ -24,6 +24,9 @@ const neverAsks = run.has({ type: 'sent' }, 0);
 const forgets = run.has({ type: 'completed', observation: 'crash' });
 const isUntested = [hasReceipt, not(anyOf(used('slider'), disturbed('charge'), disturbed('receipt')))];
 
+/** On a phone, “not paid” has no room beside the first arrows. */
+const roundTimeline = { ...timeline, bars: timeline.bars.filter(({ label }) => label !== 'not paid') };
+
 const chargesAgain = keyMoment(
   { before: { type: 'delivered', kind: 'charge', nth: 2 } },
   'Nora has already paid, and another request is arriving.',
@@ -48,22 +51,22 @@ export default defineSandbox({
       off: { knobs: { timeout: 200 } },
       attack: ['off patience', 'late receipt 1 payment>browser 250ms'],
       round: {
-        goal: 'The browser waits only 200 ms. Make it give up, without losing a message.',
+        goal: 'The browser waits only 200 ms. Make it give up.',
         start: ['off patience', 'late receipt 1 payment>browser 20ms'],
-        prompt: 'The receipt is a little late. Drag the head of its arrow to the right, to make it later.',
+        prompt: 'The receipt is a little late. Drag the purple ring at the head of its arrow to the right.',
         harm: [hasGivenUp],
         // The axis ends before the longer timeout does.
-        timeline: { ...timeline, untilUs: 480 * ms },
+        timeline: { ...roundTimeline, untilUs: 480 * ms },
         misses: [
           say(
-            'The receipt was back after {gap}, and the browser gives up only after 200 ms. Make it later.',
+            'The receipt came after {gap}, while the browser was still waiting. Make the receipt later.',
             waitsForReceipt,
           ),
         ],
         breaks: [
           {
             ...say(
-              'The browser had given up after 200 ms, so Nora doesn’t know that she has paid.',
+              'The browser gave up after 200 ms, and ignored the late receipt. Nora has paid, but doesn’t know it.',
               paysOnce,
               run.inOrder(givingUp, receiptArrives),
             ),
@@ -73,7 +76,7 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'The browser now waits up to 500 ms, so it still took the receipt. The price: Nora waited {gap}.',
+              'The browser now waits up to 500 ms, so the receipt came in time. The price: Nora had to wait {gap}.',
               waitsForReceipt,
               paysOnce,
             ),
@@ -96,16 +99,16 @@ export default defineSandbox({
       round: {
         goal: 'After 500 ms of silence, the browser now asks again. Make Nora pay twice.',
         start: ['off once', 'slider 100', 'cut browser payment from 340ms to 380ms'],
-        prompt: 'The cut loses any message that it touches. Drag the cut along the timeline.',
-        timeline: { ...timeline, untilUs: 740 * ms },
+        prompt: 'While the link is cut, messages get lost. Drag the “Link cut” bar to a worse time.',
+        timeline: { ...roundTimeline, untilUs: 740 * ms },
         misses: [
           say(
-            'Your cut lost the request, so the retry made the only charge. What if you lose the other message?',
+            'The request was lost, so only the retry charged Nora. What if the receipt gets lost instead?',
             loses('charge', 1),
             paysOnce,
           ),
           say(
-            'The receipt was already back when your cut began, so the browser didn’t ask again. Cut earlier.',
+            'The receipt came before the cut, so the browser didn’t ask again. Move the cut to the left.',
             losesNothing,
             hasReceipt,
             not(hasRetried),
@@ -114,7 +117,7 @@ export default defineSandbox({
         breaks: [
           {
             ...say(
-              'Your cut lost the receipt, but Nora had paid. The browser asked again, and the service charged again.',
+              'Nora had paid, but her receipt was lost. The browser asked again, and the service charged again.',
               loses('receipt', 1),
               hasRetried,
             ),
