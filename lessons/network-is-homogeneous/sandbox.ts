@@ -94,7 +94,7 @@ export default defineSandbox({
         timeline: createTimeline(LANES, [1, 2], 2400 * ms),
         misses: [
           say(
-            'The ferry measured 300 ms, so it waits 900 ms. This “OK” was back after {slowestMs} ms. Make it later.',
+            'The ferry measured 300 ms, so it waits 900 ms. This “OK” took only {slowestMs} ms. Drag it beyond 2.1 s.',
             not(hasTimeout),
           ),
         ],
@@ -103,14 +103,14 @@ export default defineSandbox({
             'ferry',
             2,
             say(
-              'The ferry knew only its past answer, so it gave up after 900 ms. Sam had baked, and his “OK” came {gap} later.',
+              'The ferry expected an answer like the first, so it gave up after 900 ms. Sam’s “OK” came {gap} later.',
             ),
           ),
         ],
         cures: [
           {
             ...say(
-              'The ferry added 400 ms to its measured 900 ms. So it was still waiting when the “OK” came, after {slowestMs} ms.',
+              'With 400 ms more, the ferry was still waiting for this “OK”. The price: the office’s timeout grew by 400 ms too.',
               hasMargin,
               not(hasTimeout),
             ),
