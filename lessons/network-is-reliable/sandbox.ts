@@ -68,11 +68,11 @@ export default defineSandbox({
       attack: ['off repeats', 'drop order 2 app>kitchen'],
       round: {
         goal: 'The app sends each order only once, as it did at the start.',
-        prompt: 'The network loses order #2. Watch whether Ben gets his pizza.',
+        prompt: 'The network loses order #2. Watch whether its customer gets a pizza.',
         breaks: [
           {
             ...say(
-              'The app heard no “OK” for #2, and gave up. Sam never saw that order, so Ben stays hungry.',
+              'The app heard no “OK” for #2, and gave up. Sam never saw that order, so its customer stays hungry.',
               hasPizzas(2, 0),
               hasGivenUp,
             ),
@@ -82,7 +82,7 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'The app heard no “OK” for #2, so it sent the order again. That copy reached Sam, and Ben got his pizza 150 ms later.',
+              'After 150 ms without an “OK”, the app sent #2 again. That copy reached Sam, so the pizza was only late.',
               hasOrder(2, { attempts: 2 }),
               hasPizzas(2, 1),
             ),
@@ -102,13 +102,20 @@ export default defineSandbox({
       off: { knobs: { deduplication: 'never' } },
       attack: ['off ids', 'late confirmation 1 kitchen>app 120ms'],
       round: {
-        goal: 'Sam now ignores the IDs. Get an extra pizza, without losing a message.',
+        goal: 'Sam now ignores the IDs. Make him bake an extra pizza.',
         start: ['off ids', 'late confirmation 1 kitchen>app 10ms'],
         prompt: 'Sam’s “OK” for #1 is a little late. Drag the head of its arrow to the right.',
-        timeline: { ...timeline, untilUs: 400 * ms },
+        timeline: {
+          ...timeline,
+          untilUs: 400 * ms,
+          arrows: [
+            { on: { type: 'sent', kind: 'confirmation', message: 1 }, label: 'OK', isDeciding: true },
+            ...timeline.arrows,
+          ],
+        },
         misses: [
           say(
-            'The “OK” was back within 150 ms, so the app didn’t repeat #1. Make the “OK” later.',
+            'The app repeats #1 only after 150 ms of silence, and the “OK” came sooner. Make the “OK” later.',
             not(hasRepeated),
           ),
         ],
