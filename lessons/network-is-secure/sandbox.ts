@@ -1,4 +1,4 @@
-import { allOf, anyOf, defineSandbox, keyMoment, not, now, run, say, second, set } from '#/course/author';
+import { allOf, anyOf, defineSandbox, keyMoment, ms, not, now, run, say, second, set } from '#/course/author';
 import {
   bakesNothing,
   bakesOne,
@@ -36,7 +36,8 @@ export default defineSandbox({
   variant: withAttack('flip', 'encrypt', 'mac', 'certificate'),
   slider: 'bit',
   action: { label: 'Fake key', command: set('attack', 'impersonate') },
-  timeline,
+  // Nora gives up after 500 ms.
+  timeline: { ...timeline, untilUs: 560 * ms },
   settleUs: 3 * second,
   switches: [
     {
@@ -74,16 +75,20 @@ export default defineSandbox({
       id: 'certificate',
       label: 'Check Sam’s certificate',
       off: { knobs: { certificate: false } },
-      // The order is dropped, because the quiz asks what else this router could do with it.
-      attack: ['off certificate', 'action from 20ms', 'drop order 1 router>kitchen'],
+      attack: ['off certificate', 'action from 20ms'],
       round: {
-        goal: 'Nora’s phone now trusts any public key. Steal her card number.',
-        start: ['off certificate', 'action from 320ms', 'drop order 1 router>kitchen'],
+        goal: 'Nora’s phone now trusts any public key. Become the man in the middle.',
+        start: ['off certificate', 'action from 320ms'],
         prompt:
-          'Your router drops the order, but you want to read it. Drag the “Fake key” bar along the timeline.',
+          'During “Fake key”, your router swaps each public key for its own. Drag that bar to a worse time.',
         misses: [
           say(
-            'Sam’s real key had already passed, so you saw only noise. Stopping the order isn’t enough: fake the key earlier.',
+            'Both public keys had already passed, so your router could only throw the order away. Start earlier.',
+            run.has(routerKey, 0),
+            run.has(forwardedOrder, 0),
+          ),
+          say(
+            'Both public keys had already passed your router, so you can’t read the order. Start earlier.',
             run.has(routerKey, 0),
             run.has({ type: 'sent', kind: 'order' }),
           ),
@@ -96,7 +101,7 @@ export default defineSandbox({
         breaks: [
           {
             ...say(
-              'Nora took your public key for Sam’s. So she shared her secret key with you, and you read her card number.',
+              'Nora trusted your public key as Sam’s. So she shares secret B with you, and encryption and a MAC can’t stop you.',
               ...trustsRouter,
               hasCard,
             ),
