@@ -28,6 +28,7 @@ import {
 } from './rename';
 import { fiveOrders, withDeployTimes } from './scenario';
 
+const order = { type: 'sent', kind: 'order' } as const;
 const readsBoth = not(now.params({ dualReadUs: 0 }));
 const waitsForSilence = now.params({ extendsDualRead: true });
 const foolsTheCount = [isOldNameLate, readsBoth, waitsForSilence];
@@ -85,6 +86,14 @@ export default defineSandbox({
       round: {
         goal: 'Sam’s new code reads both names, but he deploys it after the apps.',
         prompt: 'The apps switch at 3 s, and Sam at 4 s. Watch the first orders that say “deliverTo”.',
+        timeline: {
+          ...liveRename.timeline,
+          untilUs: 7600 * ms,
+          arrows: [
+            { on: { ...order, message: 4 }, label: '', isDeciding: true },
+            { on: order, label: '' },
+          ],
+        },
         breaks: [
           {
             ...say(
@@ -109,16 +118,27 @@ export default defineSandbox({
       id: 'count',
       label: 'Count old orders',
       off: { params: { extendsDualRead: false } },
-      attack: ['off count', 'late order 3 phone>kitchen 2000ms'],
+      attack: ['off count', 'late order 3 phone>kitchen 2200ms'],
       round: {
         goal: 'Sam removes “address” at a fixed time. Make a pizza lose its address.',
         start: ['off count', 'late order 3 phone>kitchen 300ms'],
-        prompt: 'The phone’s last “address” order is a little late. Drag the head of its arrow to the right.',
+        prompt: 'The phone’s last old order is a little late. Drag the head of its arrow to the right.',
         // The axis ends before the count is fooled too, as in the last puzzle.
-        timeline: { ...liveRename.timeline, untilUs: 5250 * ms },
+        timeline: {
+          ...liveRename.timeline,
+          untilUs: 5250 * ms,
+          arrows: [
+            { on: { ...order, from: 'phone', message: 3 }, label: 'old order', isDeciding: true },
+            { on: order, label: '' },
+          ],
+          marks: [
+            { on: lastOldOrder('web'), label: 'wait restarts', when: [waitsForSilence] },
+            ...liveRename.timeline.marks.filter(({ tone }) => tone === 'harm'),
+          ],
+        },
         misses: [
           say(
-            'That order arrived while Sam still read both names. Where does “both” end on his lane?',
+            'The old order arrived while Sam still read both names. Let it arrive after his “both” has ended.',
             hasAllPizzas,
           ),
         ],
