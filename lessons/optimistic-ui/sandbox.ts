@@ -89,10 +89,11 @@ export default defineSandbox({
       round: {
         goal: 'Your phone keeps trying, but the server ignores keys. Get two posts.',
         start: ['off keys', 'late confirmation 1 server>phone 200ms'],
-        prompt: 'The server’s answer is a little late. Drag the head of its arrow to the right.',
+        prompt:
+          'The server’s answer, “I have it”, is a little late. Drag the head of its arrow to the right.',
         misses: [
           say(
-            'The answer came within 1 s, so your phone sent no second try. Make the answer later.',
+            'The answer came within 1 s, so your phone sent no second try. Drag the answer beyond 1.1 s.',
             isSent,
             not(run.has(retry)),
           ),
