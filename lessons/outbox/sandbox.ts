@@ -103,29 +103,35 @@ export default defineSandbox({
       id: 'ignore',
       label: 'Ignore repeats',
       off: { knobs: { deduplicates: false } },
-      attack: ['off ignore', 'late shipped 2 warehouse>shop 600ms'],
+      attack: ['off ignore', 'late shipped 2 warehouse>shop 800ms'],
       round: {
         goal: 'The warehouse ships a lamp for every message. Get Ben a second lamp.',
         start: ['off ignore', 'late shipped 2 warehouse>shop 20ms'],
-        prompt:
-          'The warehouse confirms Ben’s “ship” a little late. Drag the head of that arrow to the right.',
-        timeline: { ...overview, untilUs: 3400 * ms },
+        prompt: 'The “confirmed” for Ben’s lamp is a little late. Drag the head of its arrow to the right.',
+        timeline: {
+          ...overview,
+          untilUs: 3400 * ms,
+          arrows: [
+            { on: { type: 'sent', kind: 'shipped', message: 2 }, label: 'confirmed', isDeciding: true },
+            ...overview.arrows,
+          ],
+        },
         misses: [
           say(
-            'The confirmation emptied the outbox before the relay’s next try, which is due after 0.6 s. Make it later.',
+            'The relay repeats “ship” only after 0.6 s, and “confirmed” emptied the outbox sooner. Make it later.',
             not(hasRepeated),
           ),
         ],
         cures: [
           {
             ...say(
-              'The relay still sent Ben’s “ship” again. But the warehouse had saved #2, so it only confirmed, and shipped nothing more.',
+              'The relay still sent Ben’s “ship” again. But the warehouse knew that order’s number, so it sent no second lamp.',
               run.has(arrival(BEN), { atLeast: 2 }),
               not(hasExtra),
             ),
             keyMoment: keyMoment(
               { after: { ...arrival(BEN), nth: 2 } },
-              'Ben’s #2 is here again, and no second lamp leaves.',
+              'Ben’s “ship” is here again, and no second lamp leaves.',
               hasParcel(BEN),
               not(hasExtra),
             ),
@@ -142,7 +148,17 @@ export default defineSandbox({
         goal: 'The warehouse remembers only its highest order number. Lose Ann’s lamp.',
         start: ['off numbers', 'cut shop warehouse from 2450ms to 3250ms'],
         prompt: 'Ann’s order is #1, and Ben’s is #2. Drag the cut, so that his “ship” arrives before hers.',
-        timeline: { ...overview, untilUs: 3400 * ms },
+        timeline: {
+          ...createTimeline(ANN, 3400),
+          arrows: [
+            ...[ANN, BEN].map((number) => ({
+              on: telling(number),
+              label: `ship #${number}`,
+              isDeciding: true,
+            })),
+            ...overview.arrows,
+          ],
+        },
         misses: [
           say(
             'Your cut stopped Ann’s “ship”, but a repeat still arrived before Ben’s. Stop her repeat too, and let his through.',
@@ -157,13 +173,13 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'Ann’s #1 still arrived after Ben’s #2. But #1 wasn’t among the saved numbers, so the warehouse shipped her lamp.',
+              'Ann’s #1 still arrived after Ben’s #2. But the warehouse keeps every number, so it knew that #1 was new, and shipped.',
               not(annIsFirst),
               hasParcel(ANN),
             ),
             keyMoment: keyMoment(
               { before: arrival(ANN) },
-              'Ann’s #1 is arriving, and only #2 is saved.',
+              'Ann’s #1 is arriving, and the warehouse has seen only #2.',
               hasParcel(BEN),
               not(hasParcel(ANN)),
             ),
