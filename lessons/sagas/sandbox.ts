@@ -88,9 +88,9 @@ export default defineSandbox({
       off: { knobs: { remembers: false } },
       attack: ['off tombstones', 'late transaction 1 site>hotel 1400ms'],
       round: {
-        goal: 'A “cancel” that finds no booking now leaves no trace. Keep a room booked.',
+        goal: 'The hotel now forgets an early “cancel”. Leave Nora with only a room.',
         start: ['off tombstones', 'late transaction 1 site>hotel 200ms'],
-        prompt: 'The site’s “book” to the hotel is a little late. Drag its arrow’s head to make it later.',
+        prompt: 'The site’s “book” to the hotel is a little late. Drag the head of its arrow to the right.',
         timeline: { ...timeline, untilUs: 2000 * ms },
         misses: [
           say(
@@ -125,7 +125,7 @@ export default defineSandbox({
         goal: 'The site has no log. Book a trip that Nora never hears about.',
         start: ['off log', 'crash site from 700ms to 900ms', 'late done 1 hotel>site 30ms'],
         prompt:
-          'The site crashes soon after the hotel’s “booked” arrives. Drag that arrow’s head to make it later.',
+          'The hotel’s “booked” arrives before the site crashes. Drag the head of its arrow to the right.',
         harm: [hasNoAnswer, keeps('flight', 'hotel')],
         timeline: {
           ...timeline,
@@ -157,7 +157,7 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'The restarted site found only “begun” in its log, so it cancelled both steps. The price: it undid a complete trip.',
+              'The site found only “begun” in its log, and cancelled both steps. Nora loses the trip, but has no hidden bookings.',
               ...undoesWholeTrip,
             ),
             keyMoment: findsBegun,
