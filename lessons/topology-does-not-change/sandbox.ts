@@ -1,4 +1,4 @@
-import { allOf, anyOf, defineSandbox, keyMoment, ms, not, now, run, say } from '#/course/author';
+import { allOf, anyOf, defineSandbox, keyMoment, not, now, run, say, second } from '#/course/author';
 import {
   arrivesTooLate,
   findsOldKitchen,
@@ -48,11 +48,23 @@ export default defineSandbox({
         goal: 'Elm St closes as soon as Sam moves. Get an order to the hairdresser.',
         start: ['off drain', 'late address 1 book>nora 50ms'],
         prompt:
-          'The phone keeps the book’s first answer for 2 s. Drag the head of that arrow to make it later.',
-        timeline: { ...liveMove.timeline, untilUs: 6500 * ms },
+          'Nora keeps the book’s answer for 2 s after it arrives. Drag the head of its arrow to the right.',
+        timeline: {
+          ...liveMove.timeline,
+          // Long enough to show the end of the drain.
+          untilUs: 12 * second,
+          arrows: [
+            { on: { type: 'sent', kind: 'address', message: 1 }, label: 'answer', isDeciding: true },
+            ...liveMove.timeline.arrows,
+          ],
+          marks: [
+            { on: secondOrder, label: '2nd order' },
+            ...liveMove.timeline.marks.filter(({ label }) => label !== 'lookup'),
+          ],
+        },
         misses: [
           say(
-            'Nora’s copy of “Elm St” expired before her second order, so she asked again. The 2 s start when the answer arrives.',
+            'Nora’s “Elm St” expired before her 2nd order, so she asked again. Can it last until that order?',
             hasAllPizzas,
           ),
           say(
@@ -79,7 +91,7 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'Nora used the old address, but a second cook was still there, and baked her pizza. The price: Sam ran two kitchens.',
+              'Nora used the old address, but a second cook kept it open, and baked her pizza. The price: two kitchens for 7 s.',
               hasAllPizzas,
               bakesAfterMove(2),
             ),
