@@ -81,7 +81,7 @@ export default defineSandbox({
         harm: [run.counts('late', { atLeast: 8 })],
         misses: [
           say(
-            'Each report waited for the next poll, but news was at most {late} s late. Let the phone ask even less often.',
+            'Each report waited for the next poll, but news was at most {late} s late. Let the phone ask less often.',
             getsAllNews,
           ),
         ],
@@ -110,15 +110,15 @@ export default defineSandbox({
       id: 'conditional',
       label: '304 for no news',
       off: { params: { hasConditionalPolls: false } },
-      attack: ['off conditional', 'crash courier', 'slider 1'],
+      attack: ['off conditional', 'slider 1'],
       round: {
         goal: 'Every poll gets the whole page again, even if nothing has changed.',
-        prompt: 'The courier sends no news, but the phone keeps asking. Watch the bill.',
+        prompt: 'The phone asks every second, but the courier has only 3 reports. Watch the bill.',
         cures: [
           {
             ...say(
-              'The tracker had no news, so it answered each poll with a “304” of 0.5 kB instead of 20 kB. The bill was {price}.',
-              hasNoReport,
+              'Each poll without news got a “304” of 0.5 kB, instead of a page of 20 kB. So the bill was only {price}.',
+              run.has({ type: 'sent', kind: 'not modified' }),
               isConditional,
             ),
             keyMoment: sendsNotModified,
@@ -135,7 +135,17 @@ export default defineSandbox({
         goal: 'The phone shows whichever update came last. Make Nora’s status go back.',
         start: ['off numbers', 'late change 1 tracker>phone 1000ms'],
         prompt: 'The first push, “on its way”, is a little late. Drag the head of its arrow to the right.',
-        timeline: { ...timeline, untilUs: 45 * second },
+        timeline: {
+          ...timeline,
+          marks: [
+            {
+              on: latePush,
+              label: 'ignores it',
+              when: [run.inOrder(phoneGets('nearby'), latePush), not(hasGoneBack)],
+            },
+            ...timeline.marks,
+          ],
+        },
         misses: [
           say(
             'The news was late, but Nora had no newer status to lose. Can this push arrive after “nearby”?',
@@ -154,14 +164,14 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'The late push had a lower number than “nearby”, so the phone ignored it. A poll had brought its news, {late} s late.',
+              'The late push had a lower number than “nearby”, so the phone ignored it. A poll had brought that news, {late} s late.',
               run.inOrder(phoneGets('nearby'), latePush),
               getsAllNews,
             ),
             keyMoment: keyMoment(
               { after: latePush },
-              'The old push has arrived, but Nora still sees “nearby”.',
-              shows('nearby'),
+              'The old push has arrived, but Nora keeps her newer status.',
+              anyOf(shows('nearby'), shows('at the door')),
             ),
           },
         ],
