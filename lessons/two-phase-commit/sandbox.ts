@@ -93,18 +93,18 @@ export default defineSandbox({
   switches: [
     {
       id: 'wait',
-      label: 'Never give up after “yes”',
+      label: 'Wait for the decision',
       off: { params: { givesUp: true } },
       attack: ['off wait', 'off ask', 'late commit 1 site>airline 1800ms'],
       round: {
         goal: 'Participants give up after 2 s, and never ask. Leave Nora with half a trip.',
         start: ['off wait', 'off ask', 'late commit 1 site>airline 300ms'],
         prompt:
-          'The site’s “commit” to the airline is a little late. Drag its arrow’s head to make it later.',
+          'The site’s “commit” to the airline is a little late. Drag the head of its arrow to the right.',
         timeline: { ...timeline, untilUs: 3200 * ms },
         misses: [
           say(
-            '“Commit” arrived within 2 s of the airline’s vote, so the seat was still locked for Nora. Make it later.',
+            'The airline gives up 2 s after its vote, and “commit” came sooner. Drag “commit” beyond 2.3 s.',
             hasRoom,
             hasSeat,
           ),
