@@ -47,12 +47,12 @@ export default defineSandbox({
       off: { knobs: { 'propagate-deadline': false } },
       attack: ['off deadline', 'slider 3'],
       round: {
-        goal: 'Users leave after 1 s, but their requests don’t tell the database that.',
+        goal: 'Users leave after 1 s, but the database doesn’t know that.',
         prompt: 'The database is too slow for its users. Watch how many of them it still serves.',
         cures: [
           {
             ...say(
-              'The database skipped requests with too little time left, and so had time to serve {per cent served now} % of its users.',
+              'The database rejected requests with too little time left, and so had time to serve {per cent served now} % of its users.',
               skipsWork,
               not(wastesWork),
               not(servesNobody),
@@ -68,9 +68,9 @@ export default defineSandbox({
       off: { params: { minRemainingUs: 0 } },
       attack: ['off margin', 'slider 4'],
       round: {
-        goal: 'The database skips only requests that are already late. Make it waste work.',
+        goal: 'The margin is now 0. Make the database waste work.',
         start: ['off margin'],
-        prompt: 'Raise “Database slower” step by step, until requests grow old in the queue.',
+        prompt: 'The database skips only requests that are already late. Raise “Database slower” a little.',
         misses: [
           say(
             'A request takes {workMs} ms, so the database keeps up, and none gets near its deadline. Slow it down more.',
@@ -80,7 +80,7 @@ export default defineSandbox({
         breaks: [
           {
             ...say(
-              'The oldest request that wasn’t late yet was nearly late. Its user left during the {workMs} ms of work.',
+              'The database started requests that were nearly late. Their users left during the {workMs} ms of work.',
               wastesWork,
               skipsWork,
             ),
@@ -114,7 +114,7 @@ export default defineSandbox({
     keptIf: allOf(servesAll, hasNoFailure),
     failures: [
       { ...say('In the end, no user was served', servesNobody), reaction: givesUp },
-      say('In the end, {per cent served now} % of users were served', not(servesAll)),
+      say('In the end, only {per cent served now} % were served', not(servesAll)),
       say('Users got no answer for a while'),
     ],
   },
