@@ -58,7 +58,7 @@ export default defineSandbox({
       off: { knobs: { breaker: false } },
       attack: ['off breaker', 'delay shop payments 300ms'],
       round: {
-        goal: 'The shop has only its timeout. Make 50 customers wait for an error.',
+        goal: 'The shop has no breaker. Make 50 customers wait for an error.',
         start: ['off breaker', 'delay shop payments 40ms'],
         prompt: 'Payments keeps running, but its link is slow for 5 s. Raise the delay with the slider.',
         misses: [
@@ -80,7 +80,7 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'Late replies opened the breaker, so {failed at once} calls failed without a wait. The price: a few would have worked.',
+              'Late replies opened the breaker, so {failed at once} calls failed fast. The price: a few of those would have worked.',
               ...opensForLateReplies,
             ),
             keyMoment: keyMoment(
