@@ -52,7 +52,7 @@ export default defineSandbox({
       off: { params: { budget: false } },
       attack: ['off budget', 'delay stock database 250ms'],
       round: {
-        goal: 'Every service retries freely. Keep the shop down after your fault ends.',
+        goal: 'Retries have no budget. Keep the shop down after your fault.',
         start: ['off budget', 'delay stock database 40ms'],
         prompt: 'The link from Stock to the database is slow for 2 s. Raise its delay with the slider.',
         misses: [
@@ -71,7 +71,7 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'Calls failed during your fault, but each service soon used up its budget. With so few retries, the shop recovered.',
+              'Calls still failed during your fault. But the budget allowed so few retries that the shop recovered.',
               isBack,
               not(hasNoFailure),
             ),
