@@ -78,7 +78,7 @@ export default defineSandbox({
       round: {
         goal: '3 missed answers in a row now mean “dead”. Get B declared dead.',
         start: [...slowSecond, 'cut monitor B from 4300ms to 4900ms'],
-        prompt: 'The monitor misses B twice during the delay, and twice during the cut. Drag the cut.',
+        prompt: 'Each fault alone causes at most 2 misses. Drag the cut, so that the misses add up.',
         timeline: silenceTimeline,
         misses: [
           say(
@@ -102,7 +102,7 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'B answered again long before 10 misses. The monitor only skipped it for a while, and B kept its work.',
+              'B answered again long before 10 misses. It got no orders for a while, but it wasn’t restarted.',
               hasStopped,
               run.has({ type: 'crashed' }, 0),
               run.has(timeoutOf('B'), { atMost: 5 }),
@@ -120,7 +120,7 @@ export default defineSandbox({
       id: 'readiness',
       label: 'No orders after 2 misses',
       off: { params: { readinessLimit: 10 } },
-      attack: ['off readiness', 'crash A from 500ms to 7000ms'],
+      attack: ['off readiness', 'crash A from 500ms to 6000ms'],
       round: {
         goal: 'Patience has a price: a silent server now gets orders until it is “dead”.',
         prompt: 'This time, A really crashes. Watch its orders while the monitor counts to 10.',
@@ -165,8 +165,8 @@ export default defineSandbox({
     keptIf: not(anyOf(hasStuckOrder, hasMonitorCrashed)),
     failures: [
       say('Orders stopped while the monitor was down', hasMonitorCrashed),
-      say('1 order was late or lost', run.counts('stuckOrders', { atMost: 1 })),
-      say('{stuckOrders} orders were late or lost'),
+      say('1 order got stuck', run.counts('stuckOrders', { atMost: 1 })),
+      say('{stuckOrders} orders got stuck'),
     ],
   },
   reasons: [

@@ -31,6 +31,11 @@ const verdicts = [
   { on: deadVerdict, label: '“{peer} is dead”', tone: 'harm', when: [not(isFound)] },
   { on: deadVerdict, label: '“{peer} is dead”' },
 ] as const;
+const comeback = {
+  on: { type: 'persisted', key: 'verdicts' },
+  label: '“{peer} is back”',
+  tone: 'ok',
+} as const;
 const routing = [
   { on: orderStop, label: 'skips {peer}', tone: 'waiting' },
   { on: { type: 'persisted', key: 'routing' }, label: 'uses {peer} again', tone: 'ok' },
@@ -51,7 +56,7 @@ const timeline = defineTimeline({
   ),
   marks: [
     ...verdicts,
-    { on: { type: 'persisted', key: 'verdicts' }, label: '“{peer} is back”', tone: 'ok' },
+    comeback,
     ...SERVERS.map(
       (server) =>
         ({
@@ -91,5 +96,8 @@ export const orderTimeline = defineTimeline({
 /** Shows whether B's missed answers come in a row. */
 export const silenceTimeline = defineTimeline({
   ...longTimeline,
-  marks: [...longTimeline.marks, ...routing],
+  lanes: { monitor: 'Monitor', B: 'B' },
+  arrows: answers.filter(({ on }) => on.from === 'B'),
+  bars: timeline.bars.filter(({ from }) => from.node === 'B'),
+  marks: [{ on: timeoutOf('B'), label: 'miss', tone: 'waiting' }, ...verdicts, comeback],
 });

@@ -37,8 +37,8 @@ test.each([
     'delay Bob Cem 4000ms from 4400ms to 11000ms, crash Cem from 10654ms',
     'another copy of a lost message arrived',
   ],
-  ['partial-failure', 'drop order 14 monitor>A', 'Failed: 1 order was late or lost'],
-  ['partial-failure', 'late order 2 monitor>A 1000ms', 'Failed: 1 order was late or lost'],
+  ['partial-failure', 'drop order 14 monitor>A', 'Failed: 1 order got stuck'],
+  ['partial-failure', 'late order 2 monitor>A 1000ms', 'Failed: 1 order got stuck'],
   ['isolation', 'late committed 1 database>ann 3000ms', 'didn’t hear “committed” in time'],
   [
     'split-brain',
