@@ -84,7 +84,7 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'The outbox sent each order again until the warehouse confirmed it. Some parcels were late, which liveness allows.',
+              'The outbox sent each order again until the warehouse confirmed it. Some parcels had to wait, which liveness allows.',
               run.has(lostShip),
               run.counts('shipped', 30),
             ),
@@ -97,9 +97,9 @@ export default defineSandbox({
       id: 'keys',
       label: 'Idempotency keys',
       off: { knobs: { retries: false } },
-      attack: ['off keys', 'delay shop payments 600ms'],
+      attack: ['off keys', 'delay shop payments 850ms'],
       round: {
-        goal: 'The shop has no idempotency keys. Violate safety: get a card charged twice.',
+        goal: 'Charges have no keys. Violate safety: charge a card twice.',
         start: ['off keys', 'delay shop payments 100ms'],
         prompt: 'The link to Payments is slow for 2 s. Raise its delay with the slider.',
         misses: [
@@ -109,6 +109,16 @@ export default defineSandbox({
           ),
         ],
         breaks: [
+          {
+            ...say(
+              'Receipts were late, so the shop charged again. Waiting can’t undo that. It also gave up on {missing} of the paid orders.',
+              hasPaidTwice,
+              run.has(firstNote('payments')),
+              isParcelMissing,
+              run.counts('errors', { atLeast: 1 }),
+            ),
+            keyMoment: chargesAgain,
+          },
           {
             ...say(
               'Receipts were late, so the shop repeated those charges, and Payments took each for a new one. Waiting can’t undo that.',
@@ -140,13 +150,13 @@ export default defineSandbox({
       off: { params: { metrics: false } },
       attack: ['off check', 'crash warehouse from 2000ms to 9000ms'],
       round: {
-        goal: 'Lamps should ship within 4 s, but the team watches only its dashboard.',
+        goal: 'Lamps should ship within 4 s, but nothing checks that.',
         prompt: 'The warehouse is down for 7 s. Watch whether the dashboard notices.',
         harm: [hasOverdueParcel, not(hasCheck)],
         breaks: [
           {
             ...say(
-              'Paid orders waited past their deadline. But every customer got an “ok”, so the dashboard had no error to count.',
+              'Paid orders waited for over 4 s. But every customer got an “ok”, so the dashboard had no error to count.',
               ...isGreen,
             ),
             keyMoment: keyMoment(
@@ -160,7 +170,7 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'The check found charges that had no parcel after 4 s, and raised an alarm. It ships nothing, but now the team knows.',
+              'The check showed an alarm until the late parcels had shipped. It repairs nothing, but it tells the team.',
               hasOverdueParcel,
             ),
             keyMoment: keyMoment(
