@@ -66,7 +66,7 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'Each worker stopped waiting after 1 s, so the shop kept selling. The price: {errors} customers saw an error.',
+              'Calls without an answer timed out, which freed the workers. The price: {errors} customers saw an error.',
               hasAllPaid,
               run.counts('errors', { atLeast: 2 }),
               run.has({ type: 'dropped', kind: 'charge' }),
@@ -80,11 +80,11 @@ export default defineSandbox({
       id: 'keys',
       label: 'Idempotency keys',
       off: { knobs: { retries: false } },
-      attack: ['off keys', 'delay shop payments 600ms'],
+      attack: ['off keys', 'delay shop payments 850ms'],
       round: {
         goal: 'The retry was released before the keys. Make a customer pay twice.',
         start: ['off keys', 'delay shop payments 100ms'],
-        prompt: 'Nothing is lost, but the link to Payments is slow for 2 s. Raise its delay with the slider.',
+        prompt: 'The link to Payments is slow for 2 s. Raise its delay with the slider.',
         misses: [
           say(
             'Every receipt came back within 1 s, so the shop never retried. Add more delay.',
@@ -92,6 +92,16 @@ export default defineSandbox({
           ),
         ],
         breaks: [
+          {
+            ...say(
+              'Receipts were late, and each retry charged a card again. The shop also gave up on {missing} of the paid orders.',
+              hasPaidTwice,
+              run.has({ type: 'dropped' }, 0),
+              isParcelMissing,
+              hasError,
+            ),
+            keyMoment: chargesAgain,
+          },
           {
             ...say(
               'The first charge had worked, and only its receipt was late. The shop retried, and Payments charged the card again.',
@@ -104,14 +114,14 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'Payments got {calls} charges for 30 orders, but knew each repeat by its key. That is why keys come before the retry.',
+              'The shop still retried, but Payments knew each repeat by its key. So release the keys before the retry.',
               run.counts('calls', { atLeast: 31 }),
               hasAllPaid,
               run.counts('mostCharges', 1),
             ),
             keyMoment: keyMoment(
               { after: firstNote('payments') },
-              'A retry arrives with a known key, so no card is charged.',
+              'Payments knows this retry’s key, and doesn’t charge again.',
               not(hasPaidTwice),
             ),
           },
@@ -124,7 +134,7 @@ export default defineSandbox({
       off: { knobs: { outbox: false }, params: { tries: 1 } },
       attack: ['off retries', 'crash warehouse'],
       round: {
-        goal: 'The timeout and the keys are released, but no lost order is sent again.',
+        goal: 'This shop has a timeout and keys, but sends nothing again.',
         prompt: 'The warehouse is down for 2 s. Watch the dots of the customers who pay in that time.',
         breaks: [
           {
