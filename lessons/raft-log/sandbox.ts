@@ -97,7 +97,7 @@ export default defineSandbox({
         start: ['off logs', 'cut S1 S3 from 520ms to 810ms'],
         prompt:
           'While the link S1–S3 is cut, S3 hears nothing from its leader. Drag the cut to a worse time.',
-        timeline: { ...pizzaTimeline, arrows, untilUs: 850 * ms },
+        timeline: { ...pizzaTimeline, arrows, untilUs: 930 * ms },
         misses: [
           say(
             'The pizza reached S3 before the cut, so every possible winner had it. Can you stop that copy?',
@@ -138,7 +138,8 @@ export default defineSandbox({
         breaks: [
           {
             ...say(
-              'S3 won term 2 and saved the pizza. S1 still believed that it led, and told Bob “no order”.',
+              'S3 took over, and saved the pizza. S1 still believed that it led. Its own copy had no ✓, so it told Bob “no order”.',
+              hasPizza('S1'),
               isSaved,
               hasWon('S3'),
               leads('S1'),
