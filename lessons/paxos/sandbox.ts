@@ -73,8 +73,10 @@ const STALE_ANSWER =
 const annsRetry = { type: 'sent', kind: 'prepare', from: 'ann', contains: 3 } as const;
 const timeline = defineTimeline({
   ...puzzleTimeline,
+  lanes: { ann: 'Ann', S1: 'Acceptors', S2: 'Acceptors', S3: 'Acceptors', bob: 'Bob' },
   untilUs: 600 * ms,
   marks: [
+    { on: { type: 'sent', kind: 'prepare', from: 'bob', to: 'S1', message: 1 }, label: 'prepare #{n}' },
     { on: { type: 'sent', kind: 'prepare', to: 'S1' }, label: '#{n}' },
     ...puzzleTimeline.marks.filter(({ on }) => on.type !== 'invoked'),
   ],
@@ -100,7 +102,7 @@ export default defineSandbox({
       round: {
         goal: 'An acceptor’s answer now promises nothing. Sell the seat twice.',
         start: ['off promises', 'delay S1 ann 10ms', 'delay ann S2 10ms', 'delay ann S3 10ms'],
-        prompt: 'Slow Ann’s links with the slider. Her name must arrive at just the wrong moment.',
+        prompt: 'Slow Ann’s links with the slider, so that her name arrives just after Bob’s prepare.',
         misses: [
           say(
             'Ann’s name arrived before Bob’s prepare, so he found it and adopted it. Slow her down more.',
@@ -125,7 +127,9 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'The acceptors had promised Bob’s #2, so they rejected Ann’s #1. Their “no value” stayed true, and only Bob got the seat.',
+              'The acceptors had promised #2, so they rejected Ann’s #1. Their “no value” stayed true. Later, her #3 found “Bob”.',
+              run.has(annsRetry),
+              run.returns('ann-books', 'Bob'),
               run.has(annsRejection, 3),
               run.has(acceptance('Ann'), 0),
               run.returns('bob-books', 'Bob'),
@@ -141,7 +145,7 @@ export default defineSandbox({
       off: { params: { backoffUs: 0 } },
       attack: ['off waits', 'slider 90'],
       round: {
-        goal: 'A rejected customer now retries at once. Keep the seat from being sold.',
+        goal: 'Ann and Bob now retry at once. Keep the seat from being sold.',
         start: ['off waits'],
         prompt: 'Slow all links with the slider, until Ann and Bob keep interrupting each other.',
         harm: [isUnsold],
