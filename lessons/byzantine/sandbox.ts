@@ -74,12 +74,12 @@ export default defineSandbox({
       off: { knobs: { 'fourth-server': false } },
       attack: ['off fourth', 'action from 2ms'],
       round: {
-        goal: 'Server D is left out, so only B and C compare orders. Split them.',
+        goal: 'Server D is left out. Make B and C disagree.',
         start: ['off fourth', 'action from 20ms'],
         prompt: 'Once it is hacked, A lies to C. Drag “Hack A” to a time at which that matters.',
         misses: [
           say(
-            'A had already sent “pay” to both servers when you hacked it, so it told no lie. Hack it earlier.',
+            'A would lie to C now, but it has already sent “pay” to both servers. Hack it earlier.',
             not(hasLied),
             ...allPay,
           ),
