@@ -85,10 +85,10 @@ export default defineSandbox({
       id: 'leases',
       label: 'Leases',
       off: { knobs: { design: 'write first' } },
-      attack: ['off leases', 'late set 1 web>cache 200ms'],
+      attack: ['off leases', 'off ttl', 'late set 1 web>cache 200ms'],
       round: {
-        goal: 'Without leases, the cache accepts every set. Get the old $10 back into it.',
-        start: ['off leases', 'late set 1 web>cache 20ms'],
+        goal: 'Leases and the TTL are off. Get the old $10 back into the cache.',
+        start: ['off leases', 'off ttl', 'late set 1 web>cache 20ms'],
         prompt: 'Web’s “set $10” is a little late. Drag its arrow’s head to make it later.',
         timeline: { ...timeline, untilUs: 900 * ms },
         misses: [
@@ -127,7 +127,7 @@ export default defineSandbox({
       round: {
         goal: 'Leases are on, but entries never expire. Keep $10 cached for ever.',
         start: [...slowWrite, 'crash admin from 900ms to 1050ms'],
-        prompt: 'Admin writes $12, and then deletes the cached price. Drag Admin’s crash to a worse time.',
+        prompt: 'Admin writes $12, and then sends its delete. Drag “Admin server down” to a worse time.',
         timeline: {
           ...timeline,
           untilUs: 1500 * ms,
@@ -179,9 +179,9 @@ export default defineSandbox({
       id: 'coalescing',
       label: 'Request coalescing',
       off: { knobs: { coalesces: false } },
-      attack: ['off coalescing', 'off leases'],
+      attack: ['off coalescing', 'off leases', 'off ttl'],
       round: {
-        goal: 'Coalescing and leases are both off, so no reader waits for another.',
+        goal: 'All three guards are off, so no visitor waits for another.',
         prompt: 'Ten visitors come just after the delete. Watch the database.',
         harm: [isOverloaded],
         breaks: [
