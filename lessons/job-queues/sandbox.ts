@@ -73,6 +73,16 @@ export default defineSandbox({
         prompt: 'Worker A is about to fail. Watch how long the job stays hidden from B.',
         harm: [isVeryLate],
         timeline,
+        breaks: [
+          {
+            ...say(
+              'A crashed, but the queue can’t see that. It kept the job hidden for the full 10 s before B got it.',
+              ...waitsForLongTimeout,
+              ...takesOver,
+            ),
+            keyMoment: staysHidden,
+          },
+        ],
         cures: [
           {
             ...say(
@@ -90,13 +100,13 @@ export default defineSandbox({
       off: { knobs: { heartbeats: false } },
       attack: ['off heartbeats', 'off key'],
       round: {
-        goal: 'The timeout is 3 s, but there are no heartbeats, and no idempotency key.',
+        goal: 'The timeout is 3 s, with no heartbeats or idempotency key.',
         prompt: 'Nothing fails, but the work takes 4 s. Watch who has the job.',
-        timeline: { ...timeline, untilUs: 9 * second },
+        timeline: { ...timeline, untilUs: 10 * second },
         breaks: [
           {
             ...say(
-              'A was still working when the 3 s ran out. The queue gave the job to B too, and both printed it.',
+              'A needs 4 s, so it was still working after 3 s. The queue gave the job to B too, and both printed it.',
               hasTimedOut,
               not(hasNoOverlap),
             ),
@@ -128,11 +138,16 @@ export default defineSandbox({
       round: {
         goal: 'Heartbeats are on, but the printer checks no key. Print two books.',
         start: ['off key', 'late delete 1 A>queue 400ms'],
-        prompt: 'A has printed, and its “delete” is a little late. Drag that arrow’s head to make it later.',
-        timeline: { ...timeline, untilUs: 15 * second },
+        prompt:
+          'A’s last heartbeat hides the job until 8 s. Drag the head of the “delete” arrow past that time.',
+        timeline: {
+          ...timeline,
+          untilUs: 15 * second,
+          arrows: [{ on: { type: 'sent', kind: 'print' }, label: 'print' }, ...timeline.arrows],
+        },
         misses: [
           say(
-            'The “delete” arrived within 3 s of A’s last heartbeat, so the job was still hidden. Make it later.',
+            'A’s “delete” arrived while the job was still hidden, so B never got the job.',
             not(hasTimedOut),
           ),
           say(
