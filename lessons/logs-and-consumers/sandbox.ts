@@ -58,7 +58,7 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'A saved the offset with each payment. B read it from the database, and paid only the refunds that were left.',
+              'A saved the offset with each payment. B read it from the database, and paid only what was left.',
               ...resumesAtOffset,
               isAllPaid,
             ),
@@ -73,9 +73,9 @@ export default defineSandbox({
       off: { params: { commit: 'transaction' } },
       attack: ['off check', 'crash A from 1700ms', 'late write 2 A>database 3400ms'],
       round: {
-        goal: 'The database stores the offset, but doesn’t check it. Pay a refund twice.',
+        goal: 'The database accepts any offset. Get a refund paid twice.',
         start: ['off check', 'crash A from 1700ms', 'late write 2 A>database 500ms'],
-        prompt: 'A sends its payment for #1, and crashes. Drag that arrow’s head to make the payment later.',
+        prompt: 'A sends “pay #1”, and crashes. Drag that arrow’s head to make the payment later.',
         timeline: {
           ...timeline,
           untilUs: 6 * second,
