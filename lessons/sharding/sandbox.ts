@@ -37,9 +37,9 @@ export default defineSandbox({
       off: { knobs: { parts: 1 } },
       attack: ['off split', 'slider 80'],
       round: {
-        goal: 'Video ★ has only one ID, which leads to Shard B. Overload that shard.',
+        goal: 'Video ★ has only one ID. Overload its shard.',
         start: ['off split'],
-        prompt: 'The site always gets 100 comments per second. Give more of them to ★ with the slider.',
+        prompt: 'For 4 s, the site gets 100 comments per second. Give more of them to ★ with the slider.',
         misses: [
           say('Video ★ gets no comments yet, so the three shards share the load evenly.', hasNoHotKey),
           say(
