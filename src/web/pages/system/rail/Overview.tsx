@@ -124,9 +124,11 @@ export function Overview({
   );
   return (
     <div className={styles.body}>
-      <p data-part="prompt">
-        <b>Select a box to watch it fail, or an arrow’s label to change that call.</b>
-      </p>
+      {example && (
+        <p data-part="prompt">
+          <b>Select a box to watch it fail, or an arrow’s label to change that call.</b>
+        </p>
+      )}
       <RateNotice system={system} onEdit={onEdit} />
       {guess && table.isDone && (
         <Status className={styles.guess}>{judgeGuess(system, table.rows, guess)}</Status>
