@@ -62,19 +62,13 @@ const storeReachesDublin = { type: 'delivered', kind: 'store', from: 'singapore'
 const readReachesDublin = { type: 'delivered', kind: 'read', to: 'dublin' } as const;
 const replyToBob = (from: string) => ({ type: 'delivered', kind: 'value', from, to: 'dublin' }) as const;
 /** Leo's write stays in Singapore, and is never confirmed. */
-const strandsWrite = ['off repair', 'drop store 1 singapore>dublin', 'drop store 1 singapore>york'];
+const strandsWrite = ['drop store 1 singapore>dublin', 'drop store 1 singapore>york'];
 const asksAfterBob = keyMoment(
   { before: { type: 'delivered', kind: 'read', to: 'york' } },
   'Bob got $12, but Ann asks New York, which still has $10.',
   gets('bob', '$12'),
   not(hasNewPrice('york')),
 );
-/** A round draws only those messages of the reads that it is about. */
-const showReads = (...arrows: typeof timeline.arrows) => ({
-  ...timeline,
-  untilUs: 700 * ms,
-  arrows: [...timeline.arrows.filter(({ on }) => on.kind !== 'value'), ...arrows],
-});
 
 export default defineSandbox({
   replays: 'keep-leo-waiting',
@@ -115,7 +109,17 @@ export default defineSandbox({
         goal: 'Writes and reads use only one copy. Show Bob $10 after “saved”.',
         start: ['off quorums', 'late store 1 singapore>dublin 20ms'],
         prompt: 'Bob reads in Dublin. Drag the head of the arrow that takes $12 there, to make it later.',
-        timeline: showReads({ on: { type: 'sent', kind: 'value', from: 'york' } }),
+        // Read repair is the next round's subject.
+        timeline: {
+          ...timeline,
+          untilUs: 700 * ms,
+          arrows: [
+            ...timeline.arrows.filter(({ isDeciding }) => isDeciding),
+            { on: { type: 'sent', kind: 'query', from: 'dublin', to: 'york' } },
+            { on: { type: 'sent', kind: 'value', from: 'york' } },
+          ],
+          bars: timeline.bars.filter(({ label }) => label !== 'repair'),
+        },
         misses: [
           say(
             'The $12 reached Dublin {gap} before Bob’s read did. Make it arrive after his read.',
@@ -144,15 +148,16 @@ export default defineSandbox({
       id: 'repair',
       label: 'Read repair',
       off: { params: { writeBack: false } },
-      attack: [...strandsWrite, 'cut dublin york from 230ms to 290ms'],
+      attack: ['off repair', 'cut dublin york from 230ms to 290ms', ...strandsWrite],
       round: {
         goal: 'Read repair is off. Show Bob $12, and then Ann $10.',
-        start: [...strandsWrite, 'cut dublin york from 80ms to 140ms'],
-        prompt: 'Only Singapore has $12. Drag the short cut, so that Bob’s read needs Singapore’s reply.',
-        timeline: showReads(
-          { on: { type: 'sent', kind: 'query' }, label: '' },
-          { on: { type: 'sent', kind: 'value' } },
-        ),
+        start: ['off repair', 'cut dublin york from 80ms to 140ms', ...strandsWrite],
+        prompt: 'Leo’s $12 is stuck in Singapore. Drag the cut, so that Bob’s read needs Singapore’s reply.',
+        timeline: {
+          ...timeline,
+          untilUs: 700 * ms,
+          arrows: [...timeline.arrows, { on: { type: 'sent', kind: 'query' }, label: '' }],
+        },
         misses: [
           say(
             'Leo never heard “saved”, so $10 is allowed. New York answered Bob first: can you stop that reply?',
