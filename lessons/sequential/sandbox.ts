@@ -37,7 +37,7 @@ const annWinsUnaware = [hasSequencer, showsFirst('Lisbon', 'Ann'), isEmpty('Oslo
 
 export default defineSandbox({
   replays: 'two-winners',
-  attack: ['slider 40'],
+  attack: ['slider 70'],
   rules: 'Try to give the quiz two winners.',
   healthy: 'Ann’s buzz reaches the sequencer first, so she wins on both screens.',
   scenario: { ...show, playbackUsPerSecond: 28 * ms, stop: { atUs: 700 * ms } },
@@ -53,9 +53,9 @@ export default defineSandbox({
       id: 'sequencer',
       label: 'Lisbon numbers all buzzes',
       off: { knobs: { order: 'arrival' } },
-      attack: ['off sequencer', 'slider 40'],
+      attack: ['off sequencer', 'slider 70'],
       round: {
-        goal: 'There is no sequencer, so each screen shows the buzzes as they arrive.',
+        goal: 'Without a sequencer, screens show buzzes as they arrive.',
         prompt: 'Neither city hears of the other’s buzz in time. Watch who wins on each screen.',
         cures: [
           {
@@ -78,7 +78,7 @@ export default defineSandbox({
       round: {
         goal: 'Oslo no longer waits for a missing number. Get two winners.',
         start: ['off hold', 'slider 10', 'late post 1 Lisbon>Oslo 2ms'],
-        prompt: 'Lisbon sends number 1, Ann, and then number 2. Drag the head of number 1’s arrow.',
+        prompt: 'Lisbon sends “1. Ann”, and then “2. Ben”. Drag the head of the “1. Ann” arrow.',
         timeline: { ...timeline, untilUs: 90 * ms },
         misses: [
           say(
@@ -102,12 +102,17 @@ export default defineSandbox({
       id: 'resend',
       label: 'Resend until confirmed',
       off: { params: { resendUs: 0 } },
-      attack: ['off resend', 'cut Oslo Lisbon from 45ms to 65ms'],
+      attack: ['off resend', 'cut Oslo Lisbon from 55ms to 75ms'],
       round: {
         goal: 'Each message is sent only once. Keep a buzz off a screen for ever.',
         start: ['off resend', 'cut Oslo Lisbon from 120ms to 140ms'],
-        prompt: 'The link fails for only 20 ms. Drag that cut onto a buzz.',
+        prompt: 'The link fails for only 20 ms. Drag that cut onto a buzz’s arrow.',
         harm: [isIncomplete],
+        timeline: {
+          ...timeline,
+          untilUs: 250 * ms,
+          arrows: timeline.arrows.map((arrow) => ({ ...arrow, repeats: 'full' as const })),
+        },
         misses: [
           say('Both screens already had both buzzes when the cut began. Cut earlier.', not(isIncomplete)),
         ],
