@@ -84,7 +84,7 @@ export default defineSandbox({
       off: { knobs: { hold: 'arrival' } },
       attack: ['off causes', 'slider 5'],
       round: {
-        goal: 'The phones don’t wait for causes, but show each message as it arrives.',
+        goal: 'The phones show a message without waiting for its causes.',
         prompt: 'Ann’s question doesn’t reach Cem in time. Watch what he makes of Bob’s “Yes.”',
         cures: [
           {
@@ -108,6 +108,8 @@ export default defineSandbox({
         start: ['off resend', 'cut Ann Cem from 5500ms to 6500ms'],
         prompt: 'Ann and Cem lose their link for 1 s. Drag that cut onto a message that “Yes.” depends on.',
         harm: [isIncomplete, isHolding],
+        // The resent question arrives so late that its bar would have no room for a label.
+        timeline: { ...timeline, untilUs: 11 * second, bars: [] },
         misses: [
           say(
             'Both questions had already crossed this link, so no cause was missing. Cut earlier.',
