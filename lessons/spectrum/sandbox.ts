@@ -75,7 +75,7 @@ export default defineSandbox({
       off: { params: { holdsBack: false } },
       attack: ['off hold', 'off sequencer', 'slider 180'],
       round: {
-        goal: 'There is no sequencer, and no server holds an early message back.',
+        goal: 'There is no sequencer, and no early message is held back.',
         prompt: 'Bob’s “Sushi?” doesn’t reach Cem in time. Watch what Cem reads above “OK.”',
         cures: [
           {
@@ -93,7 +93,7 @@ export default defineSandbox({
             ),
           },
         ],
-        timeline: { ...orderTimeline, untilUs: 280 * ms },
+        timeline: { ...orderTimeline, untilUs: 280 * ms, bars: [] },
       },
     },
     {
@@ -102,10 +102,9 @@ export default defineSandbox({
       off: { knobs: { consistency: 'causal' } },
       attack: ['off sequencer', 'delay Ann Bob 50ms from 10ms to 40ms'],
       round: {
-        goal: 'The chat is causal, but has no sequencer. Give Ann and Bob two orders.',
+        goal: 'The chat is causal, but has no sequencer. Split the friends up.',
         start: ['off sequencer', 'delay Ann Bob 50ms from 100ms to 130ms'],
-        prompt:
-          'The link between Ann and Bob is briefly slow. Drag that delay, so that their suggestions cross.',
+        prompt: 'Ann’s link to Bob is briefly slow. Drag that bar, so that “Pizza?” and “Sushi?” cross.',
         timeline: { ...orderTimeline, untilUs: 260 * ms },
         misses: [
           say(
