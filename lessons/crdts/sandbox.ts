@@ -103,14 +103,15 @@ export default defineSandbox({
       round: {
         goal: 'Phones erase a tombstone once both have it. Bring the cheese back.',
         start: [...leavesSamUnaware, 'late list 1 sam>kim 50ms'],
-        prompt:
-          'Sam’s first list still has the cheese. Drag the head of its arrow, “old list”, to a worse time.',
+        prompt: 'Kim’s deletion is lost, so Sam’s “old list” has the cheese. Drag that arrow’s head.',
         timeline: {
           ...timeline,
           arrows: [
             { on: { type: 'sent', ...oldList }, label: 'old list', isDeciding: true },
             ...timeline.arrows.map((arrow) => ({ ...arrow, isDeciding: false })),
           ],
+          // On a phone, the bars' labels would cover the place to aim at.
+          bars: [],
           marks: [
             ...timeline.marks.filter(({ tone }) => tone !== 'harm'),
             { on: oldListArrives, label: 'it’s back', tone: 'harm', when: [isBack] },
@@ -124,7 +125,7 @@ export default defineSandbox({
         },
         misses: [
           say(
-            'Kim’s phone still had its tombstone when the old list came, and blocked the cheese. Aim after “erases tombstone”.',
+            'Kim’s tombstone still blocked the old list’s cheese. Aim after “erases tombstone”.',
             not(isBack),
           ),
         ],
