@@ -105,13 +105,13 @@ export default defineSandbox({
       off: { params: { checksVersions: false } },
       attack: ['off reject', 'late write 1 ann>A 130ms'],
       round: {
-        goal: 'Replica A numbers the writes, but rejects none. Make “on” replace “off”.',
+        goal: 'Replica A rejects no old write. Make “on” replace “off”.',
         start: ['off reject', 'late write 1 ann>A 10ms'],
-        prompt: 'Ann sends “on”, and then “off”. Drag the head of the “on” arrow to make it later.',
+        prompt: 'Ann waits up to 90 ms for “done”, and then sends “off”. Drag the head of the “on” arrow.',
         timeline: { ...timeline, untilUs: 620 * ms },
         misses: [
           say(
-            '“On” still reached A {gap} before “off”, so “off” got the higher version. Make “on” later.',
+            '“On” still arrived {gap} before “off”, so “off” got the higher version. Make “on” later.',
             run.inOrder(receives('on'), receives('off')),
             givesVersion(2),
           ),
@@ -119,9 +119,10 @@ export default defineSandbox({
         breaks: [
           {
             ...say(
-              'The old “on” arrived last, so A gave it the highest version. A number says only which write arrived last.',
+              'Ann gave up on “on”, and sent “off”. But “on” arrived last, so A gave it the highest version.',
               ...isOverwritten,
               givesVersion(2),
+              run.has({ type: 'completed', observation: 'timeout' }),
             ),
             keyMoment: stampsLateOn,
           },
@@ -129,7 +130,7 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'The late “on” was based on an older version than the lamp’s v1. So A rejected it, and the lamp stayed off.',
+              'Ann sent “on” before the lamp was at v1, so it was out of date. A rejected it, and the lamp stayed off.',
               isOnLate,
               hasRejected,
               hasLamps('off', 'off'),
@@ -169,8 +170,9 @@ export default defineSandbox({
         breaks: [
           {
             ...say(
-              'B hadn’t heard of A’s v1, so it gave “off” v1 too. The versions can’t tell which write is newer.',
+              'B hadn’t heard of A’s v1, so it gave “off” v1 too. The lamps are off only because B wins a tie.',
               ...isUnordered,
+              hasLamps('off', 'off'),
             ),
             keyMoment: countAlone,
           },
