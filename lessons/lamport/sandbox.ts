@@ -26,6 +26,7 @@ import {
   isCookedFirst,
   isInOrder,
   isPaymentEarly,
+  JOBS,
   logs,
   losesMessage,
   missesOrder,
@@ -40,6 +41,17 @@ const isConfused = anyOf(not(isInOrder), isNotAboveCause);
 const isUntouched = not(anyOf(used('slider'), disturbed('job')));
 const STOPPED_ORDER = 'Your fault also stopped an order.';
 const tacoIsCookedFirst = run.inOrder(logs('kitchen', 'taco'), logs('kitchen', 'pizza'));
+const LATE_PIZZA = 'late job 1 payment>kitchen 140ms';
+/** With counters, an arrow would show only its number. */
+const namedOrders = {
+  ...timeline,
+  untilUs: 860 * ms,
+  arrows: JOBS.map((job) => ({
+    on: { type: 'sent', kind: 'job', contains: job } as const,
+    label: job,
+    isDeciding: job === 'pizza',
+  })),
+};
 const shop = withTacoAfter(100 * ms, 36 * ms);
 const counterRule = choice('counter-rule', 'Add 1 to', param('counterRule'), {
   options: { larger: 'The larger number', own: 'Its own number' },
@@ -64,7 +76,7 @@ export default defineSandbox({
       off: { knobs: { sort: 'clock', 'counter-rule': 'larger' } },
       attack: ['off counter', 'slider 200'],
       round: {
-        goal: 'The log isn’t sorted by counter, but by each server’s wall clock.',
+        goal: 'The log is sorted by wall clocks, not by counters.',
         prompt: 'Payment’s clock is wrong. Watch where “paid” lands in the log.',
         cures: [
           {
@@ -84,12 +96,12 @@ export default defineSandbox({
       id: 'larger',
       label: 'Take the larger number',
       off: { params: { counterRule: 'received' } },
-      attack: ['off larger', 'late job 1 payment>kitchen 140ms'],
+      attack: ['off larger', LATE_PIZZA],
       round: {
-        goal: 'A server adds 1 only to the received number. Make Kitchen count backwards.',
+        goal: 'Servers ignore their own number. Make Kitchen count back.',
         start: ['off larger', 'late job 1 payment>kitchen 10ms'],
-        prompt: 'The pizza and then the taco go to Kitchen. Drag the head of the pizza’s arrow to Kitchen.',
-        timeline: { ...timeline, untilUs: 860 * ms },
+        prompt: 'Each server adds 1 to the number that it receives. Drag the head of the pizza’s arrow.',
+        timeline: namedOrders,
         misses: [
           say(
             'The pizza’s 2 still reached Kitchen before the taco’s 3, so Kitchen counted up. Make the pizza later.',
@@ -126,32 +138,39 @@ export default defineSandbox({
       id: 'sender',
       label: 'Use the received number',
       off: { params: { counterRule: 'own' } },
-      attack: ['off sender'],
+      attack: ['off sender', LATE_PIZZA],
       round: {
-        goal: 'Each server ignores the number in a message, and counts only its own lines.',
-        prompt: 'Nothing is late, and every clock is right. Watch the numbers of the pizza’s three lines.',
+        goal: 'Servers ignore the received number, and count alone.',
+        prompt: 'The pizza is late again. Watch the numbers of the taco’s three lines.',
+        timeline: namedOrders,
         breaks: [
           {
             ...say(
-              'The pizza was the first line on each server, so all its lines got a 1. The numbers don’t show what caused what.',
+              'The taco was Payment’s second line, but Kitchen’s first. So its “cooked” got a 1, and sorts above its “paid”.',
               isNotAboveCause,
+              tacoIsCookedFirst,
               run.counts('number of kitchen', 2),
             ),
-            keyMoment: ignoresShop,
+            keyMoment: keyMoment(
+              { after: logs('kitchen', 'taco') },
+              'Kitchen ignores the taco’s 2, so “cooked” gets only a 1.',
+              run.counts('number of kitchen', 1),
+            ),
           },
         ],
         cures: [
           {
             ...say(
-              'Payment received Shop’s 1 and logged 2, and Kitchen then logged 3. Using both numbers makes this a Lamport clock.',
+              'The taco brought Payment’s 3, so Kitchen jumped from 0 to 4. That put “cooked” after “paid”.',
               isInOrder,
+              tacoIsCookedFirst,
               run.counts('number of payment', 3),
-              run.counts('number of kitchen', 4),
+              run.counts('number of kitchen', 5),
             ),
             keyMoment: keyMoment(
-              { after: logs('payment', 'pizza') },
-              'Payment adds 1 to Shop’s number, so “paid” gets a 2.',
-              run.counts('number of payment', 2),
+              { after: logs('kitchen', 'taco') },
+              'Kitchen adds 1 to the taco’s 3, so “cooked” gets a 4.',
+              run.counts('number of kitchen', 4),
             ),
           },
         ],
