@@ -74,10 +74,18 @@ export default defineSandbox({
         goal: 'Servers only copy the sender’s time. Get a timestamp over 200 ms too early.',
         start: ['off own', 'late job 1 payment>kitchen 10ms'],
         prompt: 'Kitchen bakes when the pizza order arrives. Drag the head of the arrow to Kitchen.',
-        timeline: { ...timeline, untilUs: 1_400 * ms },
+        // The backup plays no part here.
+        timeline: {
+          ...timeline,
+          untilUs: 1_400 * ms,
+          marks: Object.keys(timeline.lanes).flatMap((node) => [
+            { on: logs(node), label: '{text} {l:ms} + {c}', when: [hasCounted(node)] },
+            { on: logs(node), label: '{text} {l:ms}' },
+          ]),
+        },
         misses: [
           say(
-            'Kitchen copied Shop’s 1,100, which was only {errorMs} ms too early. Make the order arrive after 1,300 ms.',
+            'Kitchen copied Shop’s 1,100, which was only {errorMs} ms too early. Make the order later.',
             run.counts('time of kitchen', 1100),
             not(isInaccurate),
           ),
