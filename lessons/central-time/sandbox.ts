@@ -30,7 +30,8 @@ export default defineSandbox({
   rules: 'Try to undo a confirmed cancellation.',
   healthy: 'Each server waits 40 ms before “done”, and “cancelled” wins.',
   scenario: { ...withoutTimestampServer, playbackUsPerSecond: 4_600 },
-  variant: { knobs: { ...healthy, wait: 40 } },
+  // A resends soon, so that a lost update still arrives on the timeline.
+  variant: { knobs: { ...healthy, wait: 40 }, params: { gossipUs: 100 * ms } },
   slider: 'replication-delay',
   action: { label: 'Clock back', command: { verb: 'clock', node: 'B', stepUs: -20 * ms } },
   timeline,
@@ -42,7 +43,7 @@ export default defineSandbox({
       off: { knobs: { timestamps: 'wall clock' } },
       attack: ['off hybrid', 'off wait'],
       round: {
-        goal: 'Hybrid clocks and the commit wait are off, so only wall clocks count.',
+        goal: 'Hybrid clocks and the commit wait are both off.',
         prompt: 'A’s update reaches B in time, but B’s clock is slow. Watch the timestamp of “cancelled”.',
         timeline: { ...timeline, untilUs: 44 * ms },
         cures: [
@@ -68,10 +69,10 @@ export default defineSandbox({
       off: { knobs: { wait: 0 } },
       attack: ['off wait', 'slider 6', 'cut A B from 26ms to 76ms'],
       round: {
-        goal: 'The clocks are hybrid, but “done” comes at once. Undo the cancellation.',
-        start: ['off wait', 'slider 6', 'cut A B from 60ms to 110ms'],
-        prompt: 'A and B lose their link for 50 ms. Drag that cut, so that B misses the order’s timestamp.',
-        timeline: { ...timeline, untilUs: 120 * ms },
+        goal: 'Clocks are hybrid, but servers don’t wait. Undo the cancellation.',
+        start: ['off wait', 'slider 6', 'cut A B from 48ms to 98ms'],
+        prompt: 'A and B lose their link for 50 ms. Drag that cut onto A’s update, “ordered 48”.',
+        timeline: { ...timeline, untilUs: 124 * ms },
         misses: [
           say(
             'A’s update reached B before the cut, so B knew which timestamp to beat. Cut earlier.',
