@@ -44,7 +44,7 @@ export default defineSandbox({
       off: { knobs: { scheme: 'timestamp' } },
       attack: ['off snowflake', ...unguardedRush],
       round: {
-        goal: 'An ID is only the millisecond, and there is no constraint. Lose an order.',
+        goal: 'IDs are milliseconds, with no unique constraint. Lose an order.',
         start: ['off snowflake', 'off unique'],
         prompt: 'A second has 1,000 IDs. Add orders with the slider, and see how few it takes.',
         misses: [
@@ -86,7 +86,7 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'With machine ID 2, B gave Ben 408-2-0. A can never make that ID, so the checkouts didn’t have to ask each other.',
+              'With machine ID 2, B gave Ben 408-2-0. Checkout A can never make that ID, so neither had to ask the other.',
               ...differByMachine,
             ),
             keyMoment: shareOnlyTheTime,
