@@ -92,7 +92,7 @@ export default defineSandbox({
       off: { knobs: { growth: 0 } },
       attack: ['off doubling', 'slider 16'],
       round: {
-        goal: 'The waits are random, but never grow. Make the phones call over 600 times.',
+        goal: 'The waits never grow. Make the phones call over 600 times.',
         start: ['off doubling', 'slider 2'],
         prompt: 'During an outage, every call fails. Lengthen it with the “Planned outage” slider.',
         harm: [not(hasFewCalls)],
