@@ -108,7 +108,7 @@ test('the audit keeps a recorded try under the sentence that it shows, and drops
   const unsampled = 'crash payment from 1ms to 99ms';
   const { plays: fresh } = auditLive(loaded);
   expect(Object.values(fresh).join()).not.toContain(unsampled);
-  const { plays } = auditLive(loaded, 'sample', { 'an old sentence': `crash nobody | ${unsampled}` });
+  const { plays } = auditLive(loaded, 'sample', { 'miss: an old sentence': `crash nobody | ${unsampled}` });
   expect(Object.keys(plays).sort()).toEqual(Object.keys(fresh).sort());
   expect(Object.values(plays).filter((tries) => tries.startsWith(unsampled))).toHaveLength(1);
   expect(Object.values(plays).join()).not.toContain('nobody');

@@ -36,7 +36,9 @@ describe('findHandle', () => {
 test('a round allows its own handle and switch, and nothing else', () => {
   const allows = (...ids: string[]) => isWithinRound(disk, parse(...ids));
   expect(allows(...others, crashAt(3300))).toBe(true);
-  expect(allows('off disk', 'cut S2 S3 from 2070ms to 4550ms', others[1] as string, crashAt(4600))).toBe(false);
+  expect(allows('off disk', 'cut S2 S3 from 2070ms to 4550ms', others[1] as string, crashAt(4600))).toBe(
+    false,
+  );
   expect(allows('off once', ...others, crashAt(3300))).toBe(false);
   expect(allows('off disk', ...others)).toBe(false);
 });

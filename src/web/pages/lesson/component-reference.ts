@@ -195,7 +195,7 @@ const docs: ComponentDocs = {
   },
   Sandbox: {
     description:
-      'The lesson’s `sandbox.ts`, just before the Quiz, under a heading that invites an attack. Print shows how the author’s attack ends.',
+      'The lesson’s `sandbox.ts`, just before the Quiz, under a heading that invites an attack. It has a round for each safeguard, and then free play. Introduce it in one to three sentences that are true of those rounds: each begins with its safeguard off, so don’t say that the fixes are installed. Print shows the first round’s goal and start.',
     reads: [],
     props: {},
     example: '<Sandbox />',
