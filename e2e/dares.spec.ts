@@ -61,7 +61,7 @@ test('asks why a design is safe after a change of mind, also offline', { tag: '@
   monitor.allow(/dare\/book-auction\/ \(|ERR_CONNECTION_REFUSED$/, 'pages try the network before the cache');
   await open(page, 'dare/book-auction/');
   await press(page, 'Broken', 'It’s safe', /^The read makes/);
-  await expect(getByPart(page, 'reason-question')).toContainText('Not quite');
+  await expect(getByPart(page, 'feedback')).toContainText('Not quite');
   await press(page, /^The update compares/);
   await expect(headline(page)).toContainText('Right reason');
   await cleanUp();

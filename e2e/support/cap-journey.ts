@@ -96,6 +96,8 @@ async function answerQuiz(page: PortablePage): Promise<void> {
   await expectInView(page, '[data-part=quiz-result]');
   await click(page, '[data-part=next-step]', 'See the recap');
   await expectInView(page, '[data-part=recap]', 'You have finished this lesson.');
+  // The recap's heading may have been in view before the page has scrolled there.
+  await expectInView(page, 'a[rel=next]');
 }
 
 /** Goes from the home page to the lesson's end, reloads, opens the next lesson, and searches. */

@@ -20,6 +20,8 @@ export const readOrder = (scope: Scope, flowIndex = 0): Promise<string[]> =>
 /** Attacks the design on the board, and skips to the verdict. */
 export async function attack(scope: Scope, input = pointerDriver(getPage(scope))): Promise<void> {
   await input.press(button(scope, 'Attack'));
+  // Until the search has found an attack, there is nothing to skip.
+  await expect(getByPart(scope, 'design-stage')).toBeVisible();
   // By key, because the replay may end first, and a click would then wait for the button for ever.
   await button(scope, 'Skip to the result').press('Enter');
   await expect(getByPart(scope, 'headline')).toBeVisible();
