@@ -15,6 +15,7 @@ async function open(page: Page, path: string): Promise<void> {
 async function press(page: Page, ...names: (string | RegExp)[]): Promise<void> {
   for (const name of names) {
     await expect(page.locator('[data-part="choices"][aria-busy="true"]')).toHaveCount(0);
+    await expect(button(page, name)).toBeEnabled();
     await button(page, name).press('Enter');
   }
 }
@@ -30,7 +31,7 @@ test('breaks a design by keyboard, across a reload, and earns its mark', async (
   await press(page, 'Fail: Gym');
   await page.getByRole('menuitem', { name: 'Crash before this step' }).press('Enter');
   await open(page, 'dare/gym-membership/');
-  await expect(getByPart(page, 'feedback')).toContainText('1 failure left');
+  await expect(getByPart(page, 'prompt')).toContainText('1 failure left');
   await press(page, 'Let the rest run', SKIP);
   await expect(headline(page)).toHaveText('You broke it Nora pays twice.');
   await page.getByRole('link', { name: 'Puzzles', exact: true }).click();

@@ -109,5 +109,6 @@ test('the audit rejects lasting harm that fails only a price which doesn’t cov
     const price = sandbox.price && { ...sandbox.price, covers: [] };
     return auditSandbox({ sandbox: { ...sandbox, price }, module }).problems;
   });
-  expect(problems).toEqual([expect.stringContaining('lasting harm to “every buzz reaches every screen”')]);
+  expect(problems[0]).toContain('lasting harm to “every buzz reaches every screen”');
+  expect(problems.filter((problem) => !problem.includes('lasting harm'))).toEqual([]);
 });

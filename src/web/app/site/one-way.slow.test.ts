@@ -23,8 +23,8 @@ function readOn(place: Element): HTMLElement {
   const elements = [...document.querySelectorAll<HTMLElement>('main *')];
   const next = elements
     .slice(elements.indexOf(place as HTMLElement) + 1)
-    // A brief's large button only tests the design.
-    .filter((element) => !element.closest('[data-kind=brief]'))
+    // A brief's large button only tests the design, and a round's plays its attack.
+    .filter((element) => !element.closest('[data-kind=brief], [data-kind=sandbox]'))
     .find((element) => element.matches(`${PARTS}, ${LARGE_BUTTON}, ${NEXT_CARD}`));
   if (!next) throw new Error('The page ends without a way on.');
   return next;
