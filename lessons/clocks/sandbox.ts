@@ -105,7 +105,7 @@ export default defineSandbox({
       off: { params: { checksVersions: false } },
       attack: ['off reject', 'late write 1 ann>A 130ms'],
       round: {
-        goal: 'Replica A rejects no old write. Make “on” replace “off”.',
+        goal: 'A now accepts old writes. Make the old “on” arrive last.',
         start: ['off reject', 'late write 1 ann>A 10ms'],
         prompt: 'Ann waits up to 90 ms for “done”, and then sends “off”. Drag the head of the “on” arrow.',
         timeline: { ...timeline, untilUs: 620 * ms },

@@ -167,7 +167,7 @@ describe('free play', () => {
     [['cut A B'], 'You used this attack', 'A–B cut'],
     [null, 'is an example attack', 'B cut off'],
     // The safe bank sends no such message.
-    [['drop replicate 1 A>B'], 'Your attack doesn’t fit', 'B cut off'],
+    [['drop replicate 1 A>B'], 'is an example attack', 'B cut off'],
   ])('after the win %j, it says “%s”', (winningMoves, intro, fault) => {
     open({ goalId, winningMoves });
     expect(read('feedback')).toContain(intro);

@@ -32,7 +32,7 @@ export function describeTool(
     case 'crash':
       return {
         instruction: 'Pick a node to crash.',
-        detail: `It will be down ${span}.${onLanes('pick a time on its line')}`,
+        detail: `The node will be down ${span}.${onLanes('pick a time on its line')}`,
       };
     case 'partition':
       return {
@@ -42,15 +42,15 @@ export function describeTool(
     case 'delay':
       return {
         instruction: 'Pick a link to delay.',
-        detail: `It will be slow ${span}.${onLanes('drag an arrow’s head')}`,
+        detail: `The link will be slow ${span}.${onLanes('drag an arrow’s head')}`,
       };
     case 'drop':
       // In heavy traffic, no single message can be picked.
       return run.prepared.player.scene.sampleEvery
-        ? { instruction: 'Pick a link.', detail: `It will lose half of its messages ${span}.` }
+        ? { instruction: 'Pick a link.', detail: `The link will lose half of its messages ${span}.` }
         : {
-            instruction: 'Pick a message, or a link to list its messages.',
-            detail: onLanes('pick an arrow').trim(),
+            instruction: 'Pick a message, or a line between two nodes.',
+            detail: `A line lists its messages.${onLanes('pick an arrow')}`,
           };
     case 'menu':
       return {

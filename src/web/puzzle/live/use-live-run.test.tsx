@@ -136,7 +136,7 @@ describe('picking a tool', () => {
     open({ initialCue, ...options });
     pickTool();
     playFor(5_000);
-    expect([...readPlayback(), readPrompt()]).toEqual(['paused', atMs, `It will be down ${span}.`]);
+    expect([...readPlayback(), readPrompt()]).toEqual(['paused', atMs, `The node will be down ${span}.`]);
   });
 
   test('goes back to the system’s own moment after the end of free play, and forgets an earlier pause', () => {
@@ -157,7 +157,7 @@ describe('picking a tool', () => {
     open({ isFreePlay: true });
     pickTool();
     act(run.playback.toggle);
-    expect(readPrompt()).toBe('It will be down from now on.');
+    expect(readPrompt()).toBe('The node will be down from now on.');
   });
 
   test.each([

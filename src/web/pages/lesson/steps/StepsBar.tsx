@@ -24,7 +24,7 @@ export function StepsBar({ steps, minutes }: StepsBarProps) {
   const listRef = useRef<HTMLOListElement>(null);
   const anchors = useMemo(() => steps.map(getStepAnchor), [steps]);
   const position = useReadingPosition(anchors, `faultline.read.${slug}.${progress.restarts}`);
-  const doneSteps = useDoneSteps(steps, position);
+  const doneSteps = useDoneSteps(steps);
   const { index, readShares } = position;
   const isAtEnd = index === steps.length;
   const end = progress.isDone ? 'Finished' : 'The end';
