@@ -25,7 +25,7 @@ const headline = (page: Page) => getByPart(page, 'headline');
 test('breaks a design by keyboard, across a reload, and earns its mark', async ({ page, axe }) => {
   await open(page, 'dare/gym-membership/');
   await press(page, 'Broken', 'Let the rest run', SKIP);
-  await expect(getByPart(page, 'feedback')).toContainText('kept every promise');
+  await expect(getByPart(page, 'prompt')).toContainText('kept every promise');
   await press(page, 'Undo', /^Nora: send/, /^Gym: read/, /^Gym: send/);
   await axe('an attack');
   await press(page, 'Fail: Gym');

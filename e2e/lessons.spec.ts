@@ -163,13 +163,19 @@ for (const [slug, size] of sampleLessonVariants(SIZES, SIZES.length)) {
     await solveArticle(page, slug, async (frame, state) => {
       const { height } = await getBox(getByPart(frame, 'stage-area'));
       if (/at its start|after the first attack/.test(state)) {
+        // It is 0 if the lanes have taken the stage's place.
         startHeight = height;
         findMovedControls = await watchControls(frame);
       }
       softExpect(await findMovedControls(), `controls of ${state}`).toEqual([]);
       // The lanes may have replaced the stage.
-      if (size.height > 500 && (await frame.locator('[data-part=timeline]:not([data-expanded])').count()) > 0)
+      if (
+        size.height > 500 &&
+        (await frame.locator('[data-part=timeline]:not([data-expanded])').count()) > 0
+      ) {
+        startHeight ||= height;
         softExpect(Math.abs(height - startHeight), `resizing of the stage of ${state}`).toBeLessThan(2);
+      }
       softExpect(await measureOverflow(frame), `overflow of ${state}`).toBe(0);
       softExpect(
         await page.evaluate(() => document.documentElement.scrollWidth),

@@ -107,7 +107,11 @@ test.each(await loadSandboxes())(
 test('the audit rejects lasting harm that fails only a price which doesn’t cover it', async () => {
   const problems = (await loadSandboxes(['sequential'])).flatMap(({ sandbox, module }) => {
     const price = sandbox.price && { ...sandbox.price, covers: [] };
-    return auditSandbox({ sandbox: { ...sandbox, price }, module }).problems;
+    return auditSandbox(
+      { sandbox: { ...sandbox, price }, module },
+      'sample',
+      readPlays('.', 'sequential')[SANDBOX_ID],
+    ).problems;
   });
   expect(problems[0]).toContain('lasting harm to “every buzz reaches every screen”');
   expect(problems.filter((problem) => !problem.includes('lasting harm'))).toEqual([]);

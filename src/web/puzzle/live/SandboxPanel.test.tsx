@@ -159,7 +159,7 @@ describe('free play', () => {
     open();
     press('Free play');
     expect(readSwitches()).toEqual([true, true]);
-    press('Back to the rounds');
+    press('Rounds');
     expect(read('headline')).toBe('Round 1 of 2');
   });
 
