@@ -143,7 +143,7 @@ export default defineSandbox({
       label: 'Ask for the decision',
       // No run lasts this long.
       off: { params: { inquiryIntervalUs: 60 * second } },
-      attack: ['off ask', 'drop commit 1 site>airline'],
+      attack: ['off ask', 'cut site airline from 600ms to 900ms'],
       round: {
         goal: 'Participants now keep their locks, but never ask the site what it decided.',
         prompt: 'The site’s “commit” to the airline gets lost. Watch the seat, and Ben.',
