@@ -206,7 +206,7 @@ test.describe('on a touch screen', () => {
     await expectResultAndReset(frame, CRASHED);
 
     await button(frame, 'Partition').tap();
-    const above = move(await getLinkCentre(frame), 0, -60);
+    const above = move(await getLinkCentre(frame), 0, -40);
     expect(await touchAt(page, above, { x: 10, y: 120 }), 'scrolled').toBe(0);
     await expectResultAndReset(frame, CUT);
 
