@@ -24,7 +24,9 @@ function findSmallText(): string[] {
     if (!parent?.checkVisibility({ visibilityProperty: true }) || !data.trim()) continue;
     // Skip visually hidden text, which is 1 px wide.
     if (parent.getBoundingClientRect().width < 2) continue;
-    if (Number.parseFloat(getComputedStyle(parent).fontSize) < 13) smallTexts.push(data.trim());
+    // A large stage gives its labels a smaller font, because it enlarges them.
+    const scale = Math.max(1, (parent instanceof SVGGraphicsElement && parent.getScreenCTM()?.a) || 1);
+    if (scale * Number.parseFloat(getComputedStyle(parent).fontSize) < 13) smallTexts.push(data.trim());
   }
   return smallTexts;
 }
