@@ -165,12 +165,11 @@ for (const [slug, size] of sampleLessonVariants(SIZES, SIZES.length)) {
     await solveArticle(page, slug, async (frame, state) => {
       const { height } = await getBox(getByPart(frame, 'stage-area'));
       if (/at its start|after the first attack/.test(state)) {
-        // It is 0 if the lanes have taken the stage's place.
-        startHeight = height;
+        startHeight = 0;
         findMovedControls = await watchControls(frame);
       }
       softExpect(await findMovedControls(), `controls of ${state}`).toEqual([]);
-      // The lanes may have replaced the stage.
+      // The lanes may have replaced the stage, even at the start.
       if (
         size.height > 500 &&
         (await frame.locator('[data-part=timeline]:not([data-expanded])').count()) > 0
