@@ -18,6 +18,8 @@ interface Position {
    * above it can have another height on the reader's return, for example once a puzzle is solved.
    */
   readonly landmark: { readonly text: string; readonly offset: number } | undefined;
+  /** The nearest section's heading, for a landmark that appears only once the progress has loaded. */
+  readonly heading?: Position['landmark'];
   /** The ids of the contents of open `<details>`. Positions that an older release saved have none. */
   readonly unfoldedIds?: readonly string[];
 }
@@ -52,14 +54,12 @@ function recordPosition(): void {
 }
 
 /** Leaves out a puzzle's texts, which change, the steps' bar, which never moves, and folded text. */
-const listLandmarks = () =>
-  [...document.querySelectorAll('main :is(h1, h2, h3, p):not([data-part=panel] *, nav *)')].flatMap(
-    (element) => {
-      if (element.closest(FOLDED)) return [];
-      const { top, height } = element.getBoundingClientRect();
-      return height > 0 ? { text: element.textContent.slice(0, LANDMARK_TEXT_LENGTH), offset: top } : [];
-    },
-  );
+const listLandmarks = (tags = 'h1, h2, h3, p') =>
+  [...document.querySelectorAll(`main :is(${tags}):not([data-part=panel] *, nav *)`)].flatMap((element) => {
+    if (element.closest(FOLDED)) return [];
+    const { top, height } = element.getBoundingClientRect();
+    return height > 0 ? { text: element.textContent.slice(0, LANDMARK_TEXT_LENGTH), offset: top } : [];
+  });
 
 const findNearest = (landmarks: ReturnType<typeof listLandmarks>, offset: number) =>
   landmarks.toSorted((a, b) => Math.abs(a.offset - offset) - Math.abs(b.offset - offset))[0];
@@ -67,6 +67,7 @@ const findNearest = (landmarks: ReturnType<typeof listLandmarks>, offset: number
 const measurePosition = (): Position => ({
   top: scrollY,
   landmark: scrollY > 0 ? findNearest(listLandmarks(), innerHeight / 2) : undefined,
+  heading: scrollY > 0 ? findNearest(listLandmarks('h2'), 0) : undefined,
   unfoldedIds: Array.from(document.querySelectorAll('main details[open] > [id]'), ({ id }) => id),
 });
 
@@ -84,15 +85,19 @@ export function scrollToElement(element: Element | null, behavior: ScrollBehavio
   element?.scrollIntoView({ behavior });
 }
 
-function scrollToPosition({ top, landmark, unfoldedIds = [] }: Position): void {
+function scrollToPosition({ top, landmark, heading, unfoldedIds = [] }: Position): void {
   for (const id of unfoldedIds) unfold(document.getElementById(id));
   scrollTo({ top, behavior: 'instant' });
-  if (!landmark) return;
-  const match = findNearest(
-    listLandmarks().filter(({ text }) => text === landmark.text),
-    landmark.offset,
-  );
-  if (match) scrollBy({ top: match.offset - landmark.offset, behavior: 'instant' });
+  const present = listLandmarks();
+  for (const { text, offset } of [landmark, heading].flatMap((one) => one ?? [])) {
+    const match = findNearest(
+      present.filter((other) => other.text === text),
+      offset,
+    );
+    if (!match) continue;
+    scrollBy({ top: match.offset - offset, behavior: 'instant' });
+    return;
+  }
 }
 
 function readPositions(): Map<string, Position> {
