@@ -5,7 +5,7 @@ import type { Mark, Point, Token } from '#/engine/contracts/scene';
 export const REQUEST: Token = { tone: 'stored', look: 'solid', size: 9 };
 export const RETRY: Token = { tone: 'waiting', look: 'outline', size: 10 };
 export const ANSWER: Token = { tone: 'ok', look: 'solid', size: 9 };
-export const ERROR: Token = { tone: 'plain', look: 'solid', size: 5 };
+export const ERROR: Token = { tone: 'failed', size: 8 };
 
 export const getRequestToken = ({ attempt }: { readonly attempt: number }) => (attempt > 1 ? RETRY : REQUEST);
 

@@ -15,6 +15,13 @@ export const getStatusTone = (status: Status): Tone => STATUS_TONES[status];
 /** Returns a class that sets `--tone` for shapes, `--tone-text` for text and `--tone-tint` for backgrounds. */
 export const toneClass = (tone: Tone = 'plain'): string | undefined => styles[tone];
 
+const RED = {
+  shape: '--vermilion',
+  fill: '--vermilion',
+  text: '--vermilion-text',
+  onShape: '--on-vermilion',
+};
+
 /** The design tokens of a tone: for lines, for solid shapes, for text, and for text on a solid shape. */
 export const TONE_COLOURS: Readonly<Record<Tone, Record<'shape' | 'fill' | 'text' | 'onShape', string>>> = {
   plain: { shape: '--slate', fill: '--slate', text: '--ink-2', onShape: '--on-slate' },
@@ -23,5 +30,7 @@ export const TONE_COLOURS: Readonly<Record<Tone, Record<'shape' | 'fill' | 'text
   ok: { shape: '--teal-text', fill: '--teal-text', text: '--teal-text', onShape: '--paper' },
   // Text on the darker amber of lines would look muddy.
   waiting: { shape: '--amber', fill: '--amber-fill', text: '--amber-text', onShape: '--on-amber' },
-  harm: { shape: '--vermilion', fill: '--vermilion', text: '--vermilion-text', onShape: '--on-vermilion' },
+  fault: { shape: '--plum', fill: '--plum-text', text: '--plum-text', onShape: '--on-plum' },
+  failed: RED,
+  harm: RED,
 };

@@ -83,12 +83,18 @@ function getPaints({ tone, look = 'outline' }: Pick<Token, 'tone' | 'look'>): re
   }
 }
 
-/** Draws equal dots. Their look defaults to `solid`. */
-const drawDots = (points: readonly Point[], token: Token): readonly Shape[] =>
-  getPaints({ ...token, look: token.look ?? 'solid' }).map((paint) => {
-    const radius = (token.size ?? 10) / 2 - (paint.stroke ? 0.8 : 0);
+/** Draws equal dots. Their look defaults to `solid`. A failure is a cross, so that it doesn't depend on its colour. */
+function drawDots(points: readonly Point[], token: Token): readonly Shape[] {
+  const { tone, look = 'solid', size = 10 } = token;
+  if (tone === 'failed') {
+    const shapes = [drawGlyph('cross', ORIGIN, 1.2 * size, getColours(tone).shape)];
+    return [{ type: 'copies', points, shapes, size: [size + 2, size + 2], key: `cross ${size}` }];
+  }
+  return getPaints({ tone, look }).map((paint) => {
+    const radius = size / 2 - (paint.stroke ? 0.8 : 0);
     return { type: 'dots', points, radius, ...paint };
   });
+}
 
 /** Draws the inner frame, with notched corners, that tells a banknote from a box. */
 function drawBanknoteBorder(width: number, height: number): Shape {
