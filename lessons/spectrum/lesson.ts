@@ -11,7 +11,7 @@ export const quiz = [
     question:
       'The chat is sequentially consistent: Bob’s server numbers every write. Reads don’t go through it. Cem’s server is cut off. Ann and Bob write, and later Cem reads. What does he get?',
     pauseBefore: { type: 'invoked', op: 'cem-looks' },
-    section: 'Choose a design for the chat',
+    section: 'Choose a model for the chat',
     hints: ['Does this model allow a stale read? If not, what must Cem’s server do before it answers?'],
     reason: 'Sequential consistency lets a replica answer reads from an old copy. Linearizability doesn’t.',
     options: [
@@ -117,7 +117,7 @@ export const reserve = [
       'A reply is never shown without the comment that it replies to.',
       'Unrelated comments may appear in any order.',
     ]),
-    section: 'Choose a design for the chat',
+    section: 'Choose a model for the chat',
     hints: ['Which models need an answer from another server before a write is done?'],
     reason:
       'Causal consistency is about the strongest model that every server can provide during a partition.',

@@ -7,7 +7,6 @@ const MODELS = {
   'one copy': 'Linearizable',
   'first is sequencer': 'Sequential',
   causal: 'Causal',
-  arrival: 'None',
 } as const;
 
 const reads = (op: string) => ({ type: 'completed', op }) as const;
@@ -103,7 +102,8 @@ const PREVENTIONS = {
 };
 
 export const staircase = picture.grid({
-  rows: MODELS,
+  // The eventual chat sorts its messages, so it would hide the opposite orders that its model allows.
+  rows: { ...MODELS, arrival: 'None' },
   columns: {
     cause: { label: 'Question before reply', property: 'causal' },
     order: { label: 'Same order for all', property: 'sequential' },
@@ -149,7 +149,7 @@ const CHART_END_US = 120 * ms;
 
 /** Ann reads and Cem writes under each model. */
 const readAndWrite = Object.fromEntries(
-  Object.entries(MODELS).map(([consistency, label]): [string, Variant] => [
+  Object.entries({ ...MODELS, eventual: 'Eventual' }).map(([consistency, label]): [string, Variant] => [
     label,
     {
       knobs: { ...variants.fastLink, consistency },
@@ -197,7 +197,7 @@ export const waiting = picture.callTree({
     { of: 'Linearizable', expect: numbers({ waited: 60, wrote: 60 }) },
     { of: 'Sequential', expect: numbers({ waited: 0, wrote: 60 }) },
     { of: 'Causal', expect: numbers({ waited: 0, wrote: 0 }) },
-    { of: 'None', expect: numbers({ waited: 0, wrote: 0 }) },
+    { of: 'Eventual', expect: numbers({ waited: 0, wrote: 0 }) },
   ],
 });
 

@@ -17,7 +17,7 @@ const oracle: SceneOracle = (run) => {
   const reasons: Reasons = {
     ...getOutageReasons(run),
     'Every read travels to the only copy, and back.': order === 'one copy',
-    'Each server shows messages as they arrive.': order === 'arrival',
+    'Each server shows messages as they arrive.': order === 'arrival' || order === 'eventual',
     'Causal consistency lets concurrent messages appear in either order.': order === 'causal',
     'Each server answers reads from its own copy, which may lag.': order !== 'one copy',
   };
@@ -25,7 +25,9 @@ const oracle: SceneOracle = (run) => {
     reasons,
     ...view.nodes.flatMap(({ id, durable }) => {
       const chat = reads.findLast(({ node }) => node === id)?.chat ?? '';
-      const stored = ((durable.screen ?? []) as { text: string }[]).map(({ text }) => text).join('');
+      const posts = (durable.screen ?? []) as { text: string; author: string; timestamp?: number }[];
+      const lines = posts.map(({ timestamp, author, text }) => [timestamp, author, text]);
+      const stored = (order === 'eventual' ? lines.toSorted() : lines).map((line) => line.at(-1)).join('');
       const drawn = getTexts(id).filter((text) => /[.?]$/.test(text));
       const goal = marks.find(({ node, alt }) => node === id && alt?.startsWith('chooses'))?.alt?.slice(8);
       return [

@@ -5,7 +5,7 @@
  */
 
 import type { Json, Message, NodeId } from '#/engine/sim';
-import { deliverPost, getDeliveredPosts } from './posts';
+import { deliverPost, getDeliveredPosts, sortForReading } from './posts';
 import { createPost, resendAfterRestart, type ScreenState, screen } from './screen';
 import type { BroadcastContext, BroadcastMessages, BroadcastRole, Post } from './types';
 
@@ -15,7 +15,10 @@ interface ChatState extends ScreenState {
 }
 
 /** Returns the chat as the checkers model it: an append-only string, null while empty. */
-const toChatText = (posts: readonly Post[]): string | null => posts.map(({ text }) => text).join('') || null;
+const toChatText = (posts: readonly Post[]): string | null =>
+  sortForReading(posts)
+    .map(({ text }) => text)
+    .join('') || null;
 
 /** Inserts a non-breaking space after each post, for display. */
 export const addSpacesBetweenPosts = (text: string): string =>

@@ -4,7 +4,7 @@ import { getResult } from '#/engine/results/result';
 import { runToEnd } from '#/engine/runs/finished-run';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '../load-protocol';
-import { findMissingCause, findOrderConflict, findStaleRead } from './anomalies';
+import { findMissingCause, findOrderConflict, findStaleRead, getReads } from './anomalies';
 
 const ORDERS = ['one copy', 'first is sequencer', 'causal', 'arrival'] as const;
 
@@ -81,6 +81,19 @@ it('agrees with the consistency checkers for any link latency and read time', ()
     expect(holds('linearizable')).toBe(hasNoStaleRead && hasOneOrder && hasCausalOrder);
   }
   expect(new Set(runs.map(({ holds }) => holds('linearizable'))).size).toBe(2);
+});
+
+it('converges under eventual consistency, and not if posts stay in order of arrival', () => {
+  const listFinalChats = (order: string) => {
+    const scenario = createScenario(order, 250, 190);
+    const finalReads = ['Ann', 'Bob', 'Cem'].map((node) => invokeAt(900, node, 'get'));
+    const workload = [...(scenario.workload ?? []), ...finalReads];
+    const reads = getReads(runToEnd({ ...scenario, workload } as Scenario, module).operations);
+    return [...new Set(reads.slice(-finalReads.length).map(({ posts }) => posts.join(' ')))];
+  };
+  expect(listFinalChats('eventual')).toEqual(['Pizza? Sushi? OK.']);
+  expect(listFinalChats('arrival')).toHaveLength(3);
+  expect(runScenario('eventual').text).toBe('Cem saw “OK.” without “Sushi?”.');
 });
 
 it('does not broadcast the primary’s own posts if there is one copy', () => {

@@ -14,6 +14,6 @@ export const chat: ProtocolModule = {
   specs: { chat: chatSpec },
   labels: chatLabels,
   scenes: { dinner: dinnerScene },
-  choices: { order: ['one copy', 'first is sequencer', 'causal', 'arrival'] },
+  choices: { order: ['one copy', 'first is sequencer', 'causal', 'eventual', 'arrival'] },
   history: { object: 'kv', initial: null },
 };

@@ -23,6 +23,13 @@ export const hasAllDependencies = ({ dependencies }: Post, posts: readonly Post[
   );
 };
 
+/** Returns delivered posts in the order that a reader sees: by timestamp and author, or else as delivered. */
+export const sortForReading = (posts: readonly Post[]): readonly Post[] =>
+  posts.toSorted((a, b) => {
+    if (a.timestamp === undefined || b.timestamp === undefined) return 0;
+    return a.timestamp - b.timestamp || (a.author < b.author ? -1 : 1);
+  });
+
 /** Puts a post's sequence number, if it has one, before its text: "1. Ben". */
 export const formatPost = ({ position, text }: Post): string =>
   position === undefined ? text : `${position + 1}. ${text}`;

@@ -140,12 +140,14 @@ export function createPost(ctx: BroadcastContext, state: ScreenState, text: stri
   const delivered = getDeliveredPosts(ctx);
   const value: WrittenPost = { text, causes: delivered.map((post) => post.text) };
   ctx.record({ kind: 'effect', name: 'written', value });
-  return {
+  const post = {
     author: ctx.self,
     sequenceNumber: ++state.postCount,
     text,
     dependencies: countByAuthor(delivered),
   };
+  if (ctx.params.order !== 'eventual') return post;
+  return { ...post, timestamp: Math.max(0, ...delivered.map(({ timestamp = 0 }) => timestamp)) + 1 };
 }
 
 function submitPost(ctx: BroadcastContext, state: ScreenState, text: string): void {

@@ -408,6 +408,7 @@ const PROMISED_MODELS: Readonly<Record<BroadcastParams['order'], readonly string
   'first is sequencer': ['causal', 'sequential'],
   'last is sequencer': ['causal', 'sequential'],
   causal: ['causal'],
+  eventual: [],
   arrival: [],
 };
 
@@ -544,7 +545,7 @@ export const chatSpec = defineSpec({
     const { order, holdsBack } = run.view.params;
     if (!holdsBack) return null;
     if (order === 'one copy') return waited > 0 ? 'Every read travels to the only copy, and back.' : null;
-    if (order === 'arrival' && (missingCause || orderConflict))
+    if ((order === 'arrival' || order === 'eventual') && (missingCause || orderConflict))
       return 'Each server shows messages as they arrive.';
     if (orderConflict) return 'Causal consistency lets concurrent messages appear in either order.';
     return staleReadText ? 'Each server answers reads from its own copy, which may lag.' : null;

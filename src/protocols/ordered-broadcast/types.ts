@@ -12,6 +12,8 @@ export type Post = {
   readonly dependencies: Readonly<Record<string, number>>;
   /** The position in the total order, from 0, if there is a sequencer. */
   readonly position?: number;
+  /** With `eventual`: a Lamport timestamp, by which every server sorts its chat. */
+  readonly timestamp?: number;
   /** With `one copy`: the operation ID, by which the primary detects duplicates. */
   readonly call?: string;
 };
@@ -52,7 +54,7 @@ export interface BroadcastMessages {
 export const DELIVERY_ORDERS = ['arrival', 'first is sequencer', 'last is sequencer', 'causal'] as const;
 
 export interface BroadcastParams {
-  readonly order: (typeof DELIVERY_ORDERS)[number] | 'one copy';
+  readonly order: (typeof DELIVERY_ORDERS)[number] | 'one copy' | 'eventual';
   /** If false, a post is shown on arrival, even if a lower number or one of its causes is missing. */
   readonly holdsBack: boolean;
   readonly replyUs: number;

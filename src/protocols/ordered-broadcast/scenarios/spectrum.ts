@@ -59,9 +59,10 @@ export default defineScenario({
         'one copy': 'Linearizable',
         'first is sequencer': 'Sequential',
         causal: 'Causal',
+        eventual: 'Eventual',
         arrival: 'None',
       },
-      help: 'Each model is weaker than the one before.',
+      help: 'What the chat promises its readers.',
       default: 'arrival',
     }),
     slider(

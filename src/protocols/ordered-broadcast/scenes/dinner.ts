@@ -5,7 +5,7 @@ import type { Mark, Scene, SceneRun, Token } from '#/engine/contracts/scene';
 import { asMessage } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
 import { getLastRead, getPlan } from '../dinner-plans';
-import { formatPost, getCoordinator, getHeldPosts, getNodePosts } from '../posts';
+import { formatPost, getCoordinator, getHeldPosts, getNodePosts, sortForReading } from '../posts';
 import { findMissingPosts } from '../spec';
 import type { BroadcastMessages } from '../types';
 import { describeScreenEvent } from './describe-event';
@@ -33,7 +33,7 @@ function drawChat(run: SceneRun, phone: NodeView): Mark[] {
   const hasCopy = view.params.order !== 'one copy' || getCoordinator(view) === phone;
   const read = getLastRead(history.operations, node);
   const plan = getPlan(history.operations, node);
-  const texts = hasCopy ? getNodePosts(phone).map(({ text }) => text) : (read ?? []);
+  const texts = hasCopy ? sortForReading(getNodePosts(phone)).map(({ text }) => text) : (read ?? []);
   const rows = texts.map((text): Row => {
     const tone = findRestaurant(text)?.tone;
     const isUnread = read && !read.includes(text) && !calls.some(({ value }) => value === text);
