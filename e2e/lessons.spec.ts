@@ -117,15 +117,17 @@ async function solveArticle(
     if (index > 0) await button(sandbox, 'Next round').click();
     await expect(sandbox.getByRole('switch')).not.toBeChecked();
     await visit(sandbox, `the round ${id}, at its start`);
-    await button(sandbox, round.start ? 'Show me' : 'Run the attack').click();
-    await skipToResult(sandbox);
-    await expect(sandbox).toHaveAttribute('data-tone', 'broken');
-    await visit(sandbox, `the round ${id}, broken`);
+    if (round.start) {
+      await button(sandbox, 'Show me').click();
+      await skipToResult(sandbox);
+      await expect(sandbox).toHaveAttribute('data-tone', 'broken');
+      await visit(sandbox, `the round ${id}, broken`);
+    }
     await sandbox.getByRole('switch').click();
     await expect(sandbox).toHaveAttribute('data-tone', 'success');
     await visit(sandbox, `the round ${id}, won`);
   }
-  await button(sandbox, 'Free play').click();
+  await button(sandbox, 'To free play').click();
   await skipToResult(sandbox);
   await expect(sandbox).not.toHaveAttribute('data-tone', 'broken');
   await visit(sandbox, 'free play, after the first attack');

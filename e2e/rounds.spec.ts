@@ -29,7 +29,7 @@ test('the keyboard wins a round, which outlasts a reload, and leads to the quiz 
   await page.reload();
   await waitForPage(page);
   await expect(feedback(await revealSandbox(page))).toContainText('Protected');
-  await getByPart(frame, 'action').getByText('To the quiz').press('Enter');
+  await button(frame, 'To the quiz').press('Enter');
   await expect(getByPart(page, 'quiz')).toBeInViewport();
 });
 
@@ -65,10 +65,10 @@ test.describe('on a phone', () => {
 test('a click on the switch counts while the run holds at its key moment @firefox', async ({ page }) => {
   const frame = await openRound(page, 'cap', 'round-majority');
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await button(frame, 'Run the attack').click();
+  await frame.getByRole('switch').click();
   await expect(getByPart(frame, 'hold')).toBeVisible();
   await frame.getByRole('switch').click();
-  await expect(frame.getByRole('switch')).toBeChecked();
+  await expect(frame.getByRole('switch')).not.toBeChecked();
 });
 
 test('all three faults are in sight, and the lanes above the movable one drag it too', async ({ page }) => {

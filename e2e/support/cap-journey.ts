@@ -75,7 +75,6 @@ async function solveOtherPuzzles(page: PortablePage): Promise<void> {
 
 async function attackSandbox(page: PortablePage): Promise<void> {
   await reveal(page, SANDBOX);
-  await click(page, `${SANDBOX} button`, 'Run the attack');
   await expectText(page, `${SANDBOX} [data-part=promises]`, 'The bank paid $120, but had only $100');
   await click(page, `${SANDBOX} label`, '2 of 3 must approve');
   await expectText(page, `${SANDBOX} [data-part=headline]`, 'Protected');

@@ -50,7 +50,7 @@ export default defineSandbox({
       attack: ['off buffer', 'slider 200'],
       round: {
         goal: 'The buffer has room for 100 pictures again, instead of 6.',
-        prompt: 'The camera sends more than the link can carry. Watch the pictures pile up in the buffer.',
+        prompt: 'The camera sends more than the link can carry. Watch how many pictures wait in the buffer.',
         cures: [
           {
             ...say(

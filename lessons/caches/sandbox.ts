@@ -181,7 +181,7 @@ export default defineSandbox({
       off: { knobs: { coalesces: false } },
       attack: ['off coalescing', 'off leases', 'off ttl'],
       round: {
-        goal: 'All three guards are off, so no visitor waits for another.',
+        goal: 'All three safeguards are off, so no visitor waits for another.',
         prompt: 'Ten visitors come just after the delete. Watch the database.',
         harm: [isOverloaded],
         breaks: [

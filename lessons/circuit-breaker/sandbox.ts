@@ -31,6 +31,7 @@ const sendsHopelessCalls = [
   ),
 ];
 const hasTimeToReply = run.counts('linkDelayMs', { atMost: 300 });
+const hasNoLateReply = now.node('shop', { state: { lateReplies: 0 } });
 const staysOpen = [isIn('open'), now.params(LONG_PAUSE), not(isBlocked), hasTimeToReply];
 const opensByChance = [
   ...hasOpened,
@@ -38,7 +39,7 @@ const opensByChance = [
   run.has({ type: 'command', verb: 'cut' }, 0),
   run.has({ type: 'dropped', reason: 'lost' }, { atLeast: 5 }),
   not(hasShopCrashed),
-  now.node('shop', { state: { lateReplies: 0 } }),
+  hasNoLateReply,
 ];
 const opensForLateReplies = [...hasOpened, losesNothing, not(hasPaymentsCrashed)];
 
@@ -50,16 +51,16 @@ export default defineSandbox({
   attack: ['crash payments'],
   rules: 'Try to make 50 customers wait.',
   healthy: 'Every call succeeds, so the breaker stays closed.',
-  variant: { knobs: { down: 0, breaker: true }, params: { breakerFailures: 9 } },
+  variant: { knobs: { down: 0, breaker: true }, params: { breakerFailures: 9, retries: 1 } },
   switches: [
     {
       id: 'breaker',
       label: 'Circuit breaker',
       off: { knobs: { breaker: false } },
-      attack: ['off breaker', 'delay shop payments 300ms'],
+      attack: ['off breaker', 'off retry', 'delay shop payments 300ms'],
       round: {
         goal: 'The shop has no breaker. Make 50 customers wait for an error.',
-        start: ['off breaker', 'delay shop payments 40ms'],
+        start: ['off breaker', 'off retry', 'delay shop payments 40ms'],
         prompt: 'Payments keeps running, but its link is slow for 5 s. Raise the delay with the slider.',
         misses: [
           say('Every reply still came within the timeout of 0.5 s. Add more delay.', allPay),
@@ -96,7 +97,7 @@ export default defineSandbox({
       id: 'probe',
       label: 'Probe after 1 s',
       off: { params: LONG_PAUSE },
-      attack: ['off probe', 'crash payments'],
+      attack: ['off probe', 'off retry', 'crash payments'],
       round: {
         goal: 'This breaker has the library’s setting: it stays open for 60 s.',
         prompt: 'Payments is down for only 5 s. Watch whether customers can pay after that.',
@@ -127,6 +128,32 @@ export default defineSandbox({
         ],
       },
     },
+    {
+      id: 'retry',
+      label: 'Retry once',
+      off: { params: { retries: 0 } },
+      attack: ['off retry', 'slider 40'],
+      round: {
+        goal: 'The breaker works. Make 50 customers wait for an error anyway.',
+        start: ['off retry'],
+        prompt:
+          'The breaker opens at 9 failures in 10, and nothing is retried. Lose requests with the slider.',
+        misses: [
+          say('No request was lost, so no call failed.', allPay),
+          say('Only {failed after a wait} calls timed out. Lose more requests.', stopsNoCall),
+        ],
+        cures: [
+          say(
+            'Random losses need a retry, not a breaker. Many second tries worked. The price: those customers waited 0.5 s longer.',
+            stopsNoCall,
+          ),
+          say(
+            'Fewer customers waited for an error. But at this loss, the breaker also opened, and stopped good calls too.',
+            ...hasOpened,
+          ),
+        ],
+      },
+    },
   ],
   guarantee: {
     text: 'Fewer than 50 customers wait for an error',
@@ -144,6 +171,13 @@ export default defineSandbox({
   reasons: [
     say(
       'Every reply came within 0.5 s, so there was no failure to count. What if replies took longer?',
+      allPay,
+      hasNoLateReply,
+      losesNothing,
+    ),
+    say('Messages were lost, but each retry got through.', allPay, hasNoLateReply),
+    say(
+      'Replies were late, so the shop retried. All could pay, but without an idempotency key, a retry can charge twice.',
       allPay,
     ),
     {
@@ -192,7 +226,7 @@ export default defineSandbox({
     ),
     {
       ...say(
-        '{failed after a wait} calls timed out, but {failed at once} failed without a wait. Later, a probe closed the breaker.',
+        '{failed after a wait} customers waited, but {failed at once} got their error at once. Later, a probe closed the breaker.',
         ...hasOpened,
         isIn('closed'),
         not(hasShopCrashed),
@@ -227,6 +261,9 @@ export default defineSandbox({
       stopsNoCall,
       isIn('closed'),
     ),
-    say('Without a breaker, the shop sent every call, and {failed after a wait} timed out.', not(hasBreaker)),
+    say(
+      'Without a breaker, the shop sent every call, and {failed after a wait} customers waited for an error.',
+      not(hasBreaker),
+    ),
   ],
 });

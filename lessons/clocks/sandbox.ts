@@ -81,7 +81,7 @@ export default defineSandbox({
       attack: ['off versions', 'off one', 'slider -100'],
       round: {
         goal: 'Versions are off, and B takes writes too. So two wall clocks decide.',
-        prompt: 'B’s clock is slow. Watch which timestamp it gives to Ann’s “off”.',
+        prompt: 'B’s clock is slow. Watch how it ranks Ann’s “off”.',
         cures: [
           {
             ...say(

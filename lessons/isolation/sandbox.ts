@@ -31,7 +31,7 @@ const takeTurns = [
   run.inOrder(commits, { type: 'sent', kind: 'rows', nth: 2 }),
 ];
 const BOTH_WRITE_ONE = 'Both read 0, and both wrote “set to 1”. Read Committed allows that';
-/** Either fix is enough. */
+/** Either safeguard is enough. */
 const withoutFixes = ['off atomic', 'off serializable'];
 const attack = [...withoutFixes, 'late commit 1 ann>database 300ms'];
 const bensReadIsOld = run.inOrder(readOf('ben'), commitOf('ann'));
@@ -100,7 +100,7 @@ export default defineSandbox({
       off: { knobs: { level: 'read committed' } },
       attack,
       round: {
-        goal: 'Both fixes are off again. Could a stricter isolation level help instead?',
+        goal: 'Both safeguards are off again. Could a stricter isolation level help?',
         prompt: 'Ann’s “commit” is late, as before. Watch what Ben reads, and what he writes.',
         timeline: { ...timeline, untilUs: 1100 * ms },
         breaks: [losesUpdate],

@@ -70,7 +70,7 @@ export default defineSandbox({
       attack: ['off timeout', 'crash A'],
       round: {
         goal: 'The visibility timeout is back at 10 s, instead of 3 s.',
-        prompt: 'Worker A is about to fail. Watch how long the job stays hidden from B.',
+        prompt: 'Worker A fails. Watch how long the job stays hidden from B.',
         harm: [isVeryLate],
         timeline,
         breaks: [

@@ -76,7 +76,7 @@ export default defineSandbox({
       id: 'batches',
       label: 'Batches of 6',
       off: { params: { batchSize: 1 } },
-      // Either fix alone keeps this chain short.
+      // Either safeguard alone keeps this chain short.
       attack: ['off batches', 'off parallel', 'slider 17000'],
       round: {
         goal: 'Without batches or parallel requests, the phone loads dish after dish.',

@@ -54,7 +54,7 @@ export default defineSandbox({
       attack: ['off offset', 'off check', 'crash A from 1510ms'],
       round: {
         goal: 'Only the broker has the offset, and the database checks nothing.',
-        prompt: 'A is about to fail in the middle of its batch. Watch where B starts.',
+        prompt: 'A fails in the middle of its batch. Watch where B starts.',
         cures: [
           {
             ...say(

@@ -85,7 +85,7 @@ export default defineSandbox({
       attack: ['off first'],
       round: {
         goal: 'Sam’s new code reads both names, but he deploys it after the apps.',
-        prompt: 'The apps switch at 3 s, and Sam at 4 s. Watch the first orders that say “deliverTo”.',
+        prompt: 'The apps switch at 3 s. Watch whether Sam can read the first orders that say “deliverTo”.',
         timeline: {
           ...liveRename.timeline,
           untilUs: 7600 * ms,

@@ -61,7 +61,7 @@ export default defineSandbox({
       attack: ['off cancel', 'crash hotel from 0ms to 1000ms'],
       round: {
         goal: 'When a step fails, the site now gives up, and cancels nothing.',
-        prompt: 'The trip is about to fail halfway. Watch what stays booked.',
+        prompt: 'The trip fails halfway. Watch what stays booked.',
         timeline: { ...timeline, untilUs: 2000 * ms },
         cures: [
           {

@@ -9,7 +9,7 @@ import { validateCoverage } from './case-coverage';
 import { type GoalPuzzle, toGoalPuzzle } from './harder-goal';
 import type { Judge } from './judge';
 import { findKeyMoment } from './key-moment';
-import { listBlindTries, listGoalTries, listHandles } from './list-goal-tries';
+import { listBlindTries, listDragPoints, listGoalTries } from './list-goal-tries';
 import {
   listAuditedTries,
   listSandboxTries,
@@ -42,7 +42,7 @@ const MAX_RESULT_LENGTH = 140;
 /** In CSS pixels: the axis on a phone that is 390 wide, and the least of it on which a handle must win. */
 const PHONE_AXIS_WIDTH = 270;
 const MIN_WINDOW_WIDTH = 24;
-/** To how many places a sample drags each handle of a harder goal. */
+/** To how many places a sample drags a round's handle, and each drag point of a harder goal. */
 const GOAL_STEPS = { plain: 40, load: 16 };
 
 /** Joins the tries that give one sentence, in `CasePlays`. */
@@ -199,7 +199,7 @@ const validateWindow = (width: number): string[] =>
       ]
     : [];
 
-/** Returns how far the solution's most delicate handle can move and still win, in pixels on a phone. */
+/** Returns how far the solution's most delicate drag point can move and still win, in pixels on a phone. */
 function measureWindow(
   puzzle: GoalPuzzle,
   module: ProtocolModule,
@@ -207,7 +207,7 @@ function measureWindow(
   wins: (moves: Try) => boolean,
 ): number {
   const usPerPixel = (puzzle.faultWindow.toUs - puzzle.faultWindow.fromUs) / PHONE_AXIS_WIDTH;
-  const widths = listHandles(puzzle, module, solution).map(({ atUs, moveTo }) =>
+  const widths = listDragPoints(puzzle, module, solution).map(({ atUs, moveTo }) =>
     measureRange((pixels) => moveTo(Math.round(atUs + pixels * usPerPixel)), wins),
   );
   const slider = findSlider(puzzle);

@@ -11,15 +11,15 @@ import { listSliderMoves, removeRepeats, type Try } from './list-tries';
 import { findSlider, getMaxDelayUs, readTryDiagram, withSliderValue } from './live';
 import { addMoves, type FaultSpan, getMessageId, isLasting } from './live-moves';
 
-/** Moves one handle to a time. Returns null if it can't go there. */
-type Handle = { readonly atUs: Micros; moveTo(atUs: Micros): Try | null };
+/** A bar's middle or end, or an arrow's head. `moveTo` returns null if it can't go to that time. */
+type DragPoint = { readonly atUs: Micros; moveTo(atUs: Micros): Try | null };
 
 /** Lists the heads of the late messages' arrows. */
 export function listHeads(
   puzzle: LiveSystem & Pick<GoalPuzzle, 'faultWindow'>,
   module: ProtocolModule,
   moves: Try,
-): Handle[] {
+): DragPoint[] {
   return moves.flatMap((move, index) => {
     if (move.type !== 'late') return [];
     const { arrows = [] } = readTryDiagram(puzzle, module, moves) ?? {};
@@ -40,7 +40,7 @@ export function listHeads(
 }
 
 /** Lists the middle of each bar of a try, and the ends that can be dragged. */
-function listBarHandles(puzzle: GoalPuzzle, moves: Try): Handle[] {
+function listBarDragPoints(puzzle: GoalPuzzle, moves: Try): DragPoint[] {
   const bars = groups(moves.filter(isLasting), (fault) =>
     JSON.stringify([fault.type, getSpan(puzzle, moves, fault)]),
   );
@@ -52,7 +52,7 @@ function listBarHandles(puzzle: GoalPuzzle, moves: Try): Handle[] {
     }
     const window = puzzle.faultWindow;
     const lengthUs = (toUs ?? fromUs) - fromUs;
-    const whole: Handle = {
+    const whole: DragPoint = {
       atUs: fromUs + lengthUs / 2,
       moveTo(atUs) {
         const startUs = Math.max(
@@ -62,7 +62,7 @@ function listBarHandles(puzzle: GoalPuzzle, moves: Try): Handle[] {
         return place({ fromUs: startUs, toUs: toUs === null ? null : startUs + lengthUs });
       },
     };
-    const ends: Handle[] = [
+    const ends: DragPoint[] = [
       { atUs: fromUs, moveTo: (atUs) => place({ fromUs: atUs, toUs }) },
       {
         atUs: toUs ?? window.toUs,
@@ -73,20 +73,20 @@ function listBarHandles(puzzle: GoalPuzzle, moves: Try): Handle[] {
   });
 }
 
-export const listHandles = (puzzle: GoalPuzzle, module: ProtocolModule, moves: Try): Handle[] => [
-  ...listBarHandles(puzzle, moves),
+export const listDragPoints = (puzzle: GoalPuzzle, module: ProtocolModule, moves: Try): DragPoint[] => [
+  ...listBarDragPoints(puzzle, moves),
   ...listHeads(puzzle, module, moves),
 ];
 
-/** Lists a try, and what dragging one handle to each of `steps + 1` evenly spaced times makes of it. */
+/** Lists a try, and what dragging one point to each of `steps + 1` evenly spaced times makes of it. */
 function listDrags(puzzle: GoalPuzzle, module: ProtocolModule, moves: Try, steps: number): Try[] {
   const { fromUs, toUs } = puzzle.faultWindow;
   const times = range(steps + 1).map((step) => fromUs + Math.round((step * (toUs - fromUs)) / steps));
-  const dragged = listHandles(puzzle, module, moves).flatMap(({ moveTo }) => times.map(moveTo));
+  const dragged = listDragPoints(puzzle, module, moves).flatMap(({ moveTo }) => times.map(moveTo));
   return [moves, ...dragged.filter((one) => one !== null)];
 }
 
-/** Lists the tries that take no aim: the slider and a handle at their ends or middles, and the default spans. */
+/** Lists the tries that take no aim: the slider and a drag point at their ends or middles, and the default spans. */
 export function listBlindTries(puzzle: GoalPuzzle, module: ProtocolModule, start: Try): readonly Try[] {
   const unplaced = start.map((move) => (isLasting(move) ? { ...move, span: undefined } : move));
   const tries = [unplaced, ...listDrags(puzzle, module, start, 2)];

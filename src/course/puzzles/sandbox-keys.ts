@@ -17,7 +17,7 @@ export const getRoundKey = ({ replays }: Sandbox, { id }: Safeguard): string => 
 
 export const getFreePlayKey = ({ replays }: Sandbox): string => `${replays}/free play`;
 
-/** The ids of the sandboxes' harder goals, which rounds have replaced in 4.0. */
+/** The ids of the harder goals that sandboxes had up to 3.2. Saved progress may still name them. */
 const RETIRED_GOAL_IDS = ['sandbox-1', 'sandbox-2', 'retry-in-silence', 'unconfirmed-price'];
 
 /** True once every round is won. A win of the sandbox's former harder goal counts for them all. */

@@ -27,7 +27,7 @@ function validatePromise({ text, keptIf, failures }: SandboxPromise): readonly s
   return errors;
 }
 
-/** A fix may cost its price even without a fault. Switching it off then keeps that promise. */
+/** A safeguard may cost its price even without a fault. Switching it off then keeps that promise. */
 function validateHealthyRuns(loaded: LoadedSandbox): readonly string[] {
   const { guarantee, price } = loaded.sandbox;
   const results = listSwitchSettings(loaded.sandbox).map((setting) => play(loaded, setting));

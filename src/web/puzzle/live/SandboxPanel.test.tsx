@@ -9,6 +9,7 @@ import { SandboxPanel } from './SandboxPanel';
 
 const load = async (slug: string) => (await loadSandboxes([slug]))[0] as LoadedSandbox;
 const [bank, cluster, shop] = await Promise.all([load('cap'), load('raft'), load('bulkheads')]);
+const goToQuiz = vi.fn();
 let page: Rendered;
 let plays: Readonly<Record<string, SavedPlay>>;
 
@@ -45,7 +46,7 @@ function Page({ loaded = bank, winningMoves = null, saved = {}, ...visit }: Visi
       getPlay={(key) => ({ ...EMPTY, ...stored[getName(key)] })}
       savePlay={(key, play) => setStored({ ...stored, [getName(key)]: play })}
       selection={{ goalId, select }}
-      next={<a href="#quiz">To the quiz</a>}
+      onGoToQuiz={goToQuiz}
       getShareUrl={() => 'URL'}
     />
   );
@@ -71,12 +72,11 @@ function press(name: string): void {
 }
 
 describe('a round', () => {
-  test('plays its attack without the safeguard, and is won once the same attack has failed with it', () => {
+  test('without a handle opens at its harm, and is won once the same attack has failed with it', () => {
     open();
     expect([read('headline'), readSwitches()]).toEqual(['Round 1 of 2', [false]]);
-    press('Run the attack');
-    press('Skip');
-    expect(read('headline')).toBe('Broken');
+    expect(readBand()).toContain('Failed: The bank paid $120, but had only $100');
+    expect(read('prompt')).toContain('Switch on “2 of 3 must approve”');
     flip();
     expect(plays['round majority']?.best).toBeNull();
     expect(page.container.textContent).not.toContain('Next round');
@@ -97,14 +97,17 @@ describe('a round', () => {
     expect(plays['round numbers']?.best).toBeNull();
   });
 
-  test('leads on to the quiz after the last safeguard', () => {
+  test('leads on to free play, or past it to the quiz, after the last safeguard', () => {
     open({ goalId: 'round-numbers' });
     press('Show me');
     press('Skip');
     expect(read('headline')).toBe('Broken');
     flip();
     press('Skip');
-    expect(read('action')).toBe('To the quiz');
+    press('To the quiz');
+    expect(goToQuiz).toHaveBeenCalledOnce();
+    click(page.get('[data-part=action] button'));
+    expect(read('headline')).toBe('Free play');
   });
 
   test('lets only its one handle be moved', () => {
@@ -115,9 +118,9 @@ describe('a round', () => {
   });
 
   test.each([
-    [['cut B C', 'cut A B'], 'Watch your attack'],
+    [['cut B C', 'cut A B'], 'This is your attack'],
     // With the majority rule, B would ask C, and the round wouldn't show the rule's price.
-    [['cut A B'], 'B is cut off'],
+    [['cut A B'], 'see if this attack'],
   ])('after the win %j, says “%s”', (winningMoves, prompt) => {
     open({ winningMoves });
     expect(page.container.textContent).toContain(prompt);
