@@ -43,12 +43,12 @@ function getPeriods(facts: PictureRun) {
 
 const parts = {
   up: { tone: 'ok', look: 'tint' },
-  down: { tone: 'harm', look: 'tint' },
+  down: { tone: 'fault', look: 'tint' },
   closed: { tone: 'ok', look: 'tint' },
-  open: { tone: 'stored', look: 'tint' },
+  open: { tone: 'failed', look: 'tint' },
   paid: { tone: 'ok' },
   waits: { tone: 'waiting' },
-  stopped: { tone: 'stored' },
+  stopped: { tone: 'failed' },
   'half-open': { tone: 'waiting', look: 'hole' },
 } as const;
 

@@ -3,7 +3,7 @@ import { earlyOutage } from './scenario';
 import {
   allPay,
   complaint,
-  failsFast,
+  failsFastAfter,
   hasBreaker,
   hasLongSilence,
   hasPaymentsCrashed,
@@ -20,6 +20,7 @@ import {
 import { chart } from './timeline';
 
 const healthy = { knobs: { down: 0 } };
+const failsFast = failsFastAfter(25);
 
 const hasRetried = [now.params({ retries: 1 }), not(now.node('shop', { state: { lateReplies: 0 } }))];
 const pauseFor = (seconds: number) => ({ params: { breakerOpenUs: seconds * second } });

@@ -2,7 +2,7 @@ import { allOf, anyOf, defineSandbox, keyMoment, not, now, run, say, second } fr
 import {
   allPay,
   complaint,
-  failsFast,
+  failsFastAfter,
   hasBreaker,
   hasPaymentsCrashed,
   hasShopCrashed,
@@ -213,7 +213,7 @@ export default defineSandbox({
         'To the breaker, a late reply is a failure too. But the calls that timed out still charged their cards.',
         ...opensForLateReplies,
       ),
-      keyMoment: failsFast,
+      keyMoment: failsFastAfter(25),
     },
     say(
       'A breaker is meant for an outage. With only some messages lost, it let many calls time out, and stopped good ones too.',
@@ -231,7 +231,7 @@ export default defineSandbox({
         isIn('closed'),
         not(hasShopCrashed),
       ),
-      keyMoment: failsFast,
+      keyMoment: failsFastAfter(48),
     },
     say(
       'The breaker frees the threads, but repairs nothing. End your fault, so that customers can pay.',

@@ -31,7 +31,7 @@ export const hasPaymentsCrashed = run.has({ type: 'crashed', node: 'payments' })
 export const losesNothing = run.has({ type: 'dropped' }, 0);
 
 export const complaint = { person: 'Sam', mood: 'annoyed', says: 'They wait for nothing!' } as const;
-export const lostSales = { person: 'Sam', mood: 'annoyed', says: 'But Payments works!' } as const;
+export const lostSales = { person: 'Cem', mood: 'annoyed', says: 'Let me pay!' } as const;
 
 export const isIn = (mode: string) => now.node('shop', { state: { breaker: { mode } } });
 
@@ -45,11 +45,8 @@ export const keepsCalling = keyMoment(
   run.counts('failed at once', 0),
 );
 
-export const failsFast = keyMoment(
-  givesUp(25),
-  'The breaker is open, so new calls fail without a wait.',
-  isIn('open'),
-);
+export const failsFastAfter = (errors: number) =>
+  keyMoment(givesUp(errors), 'The breaker is open, so new calls fail without a wait.', isIn('open'));
 
 export const missesRecovery = keyMoment(
   9 * second,

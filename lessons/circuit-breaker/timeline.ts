@@ -7,7 +7,7 @@ export const chart = {
   max: 30,
   series: [
     { outcomes: ['ok'], label: 'paid', tone: 'ok' },
-    { outcomes: ['unknown'], label: 'timed out', tone: 'waiting' },
-    { outcomes: ['failed'], label: 'failed fast', tone: 'stored' },
+    { outcomes: ['unknown'], label: 'timed out', tone: 'failed' },
+    { outcomes: ['failed'], label: 'failed fast', tone: 'failed' },
   ],
 } as const;

@@ -9,7 +9,8 @@ const oracle: SceneOracle = (run) => {
   const paid = responses.filter(({ outcome }) => outcome === 'ok').length;
   const timedOut = responses.filter(({ observation }) => observation.as === 'timeout').length;
   const waited = Number(run.result.numbers['failed after a wait']);
-  const showsBreaker = getTexts('shop').some((text) => text.startsWith('breaker'));
+  const showsBreaker = getTexts('shop').some((text) => text.startsWith('Breaker'));
+  const shown = run.marks.flatMap((mark) => (mark.type === 'text' ? mark.text : []));
   const isCause = createCauseCheck(run, {
     'replies came after the timeout': timedOut > 0,
     'a message was dropped': run.hasCommand('drop'),
@@ -32,6 +33,8 @@ const oracle: SceneOracle = (run) => {
     reasons,
     !(timedOut <= waited && waited <= responses.length - paid) &&
       `${waited} waited, but ${timedOut} timed out`,
+    !shown.includes(`${paid} paid`) && `doesn’t show that ${paid} paid`,
+    !shown.includes(`${waited} timed out`) && `doesn’t show that ${waited} timed out`,
     showsBreaker && !params.breaker && 'shows a breaker, but there is none',
   ];
 };

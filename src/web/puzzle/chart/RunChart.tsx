@@ -6,13 +6,13 @@ import { formatAxisTime } from '#/course/puzzles/fault-spans';
 import type { Chart, Limit } from '#/course/schema/puzzle';
 import type { HistoryEvent, Micros } from '#/engine/sim';
 import { second } from '#/engine/units';
-import { toneClass } from '#/web/drawing/tones';
 import type { Player } from '#/web/player';
 import { usePosition } from '#/web/stage/pacing/use-position';
 import { usePlayer } from '#/web/stage/player-context';
 import { cx } from '#/web/ui';
 import { clientLazy } from '#/web/ui/client-lazy';
 import styles from './chart.module.css';
+import { getSeriesClass } from './get-series-class';
 
 /** Few lessons have a chart, and it needs much of d3. Its size comes from the grid, so its arrival moves nothing. */
 const lazyDrawing = clientLazy(async () => (await import('./ChartDrawing')).ChartDrawing);
@@ -84,8 +84,8 @@ export const RunChart = memo(function RunChart(props: RunChartProps) {
             <span className={styles.step}>{` per ${formatAxisTime(chart.stepUs)}`}</span>
           )}
         </b>
-        {chart.series.map(({ label, tone }, i) => (
-          <span key={label} className={toneClass(tone)} data-shade={i}>
+        {chart.series.map(({ label }, i) => (
+          <span key={label} className={getSeriesClass(chart, i)} data-shade={i}>
             {label}
           </span>
         ))}

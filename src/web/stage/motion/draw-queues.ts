@@ -14,8 +14,8 @@ function drawQueueMarks(marks: readonly QueueMark[]): Shape[] {
     const mark = equal[0] as QueueMark;
     const shapes = drawMark(mark);
     const points = equal.map(({ at }) => at);
-    const isSingleGlyph = mark.type === 'glyph' && shapes.length === 1;
-    return isSingleGlyph
+    const isSingle = (mark.type === 'glyph' || mark.type === 'person') && shapes.length === 1;
+    return isSingle
       ? [{ type: 'copies', points, shapes, size: [mark.size + 2, mark.size + 2], key }]
       : points.map((at) => group(at, shapes));
   });
