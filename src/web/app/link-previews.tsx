@@ -8,12 +8,15 @@ import { compileBrief } from '#/course/briefs/compile-brief';
 import type { Brief } from '#/course/schema/puzzle';
 import { drawOverview } from '#/web/cards/bands/draw-overview';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
+import { getIncidentPath } from '#/web/pages/incidents/incident-answers';
 import type { Player } from '#/web/player';
 import { createStartPlayer } from '#/web/puzzle/playback/create-start-player';
 import type { Route } from '#/web/router';
+import { sitePages } from '#/web/router/site-pages';
 import { PlayerProvider } from '#/web/stage/player-context';
 import { StillStage } from '#/web/stage/Stage';
 import stageStyles from '#/web/stage/Stage.module.css';
+import { fallacies, incidents } from '../../../lessons/incidents';
 
 export interface LinkPreview {
   /** A PNG file of 1200 × 630 pixels, relative to the base. */
@@ -26,6 +29,7 @@ const FULL_SIZE_TITLE_LENGTH = 38;
 
 const getLessonFile = (slug: string) => `learn/${slug}/preview.png`;
 const getPuzzleFile = (id: string) => `play/${id}/preview.png`;
+const getIncidentFile = (id: string) => `${getIncidentPath(id)}preview.png`;
 
 /** Returns a page's image. A page without a run of its own has none. */
 export function findPreview(route: Route): LinkPreview | null {
@@ -33,6 +37,8 @@ export function findPreview(route: Route): LinkPreview | null {
     return { file: 'preview.png', alt: 'The home page asks “Is B down?”, above the five topics.' };
   if (route.page === 'puzzle')
     return { file: getPuzzleFile(route.id), alt: 'The puzzle’s system, before the first move.' };
+  const incident = route.page === 'incidents' ? incidents[0] : route.page === 'incident' && route;
+  if (incident) return { file: getIncidentFile(incident.id), alt: 'The eight fallacies to choose from.' };
   const lesson = lessons.find(({ slug }) => route.page === 'lesson' && route.slug === slug);
   return lesson
     ? { file: getLessonFile(lesson.slug), alt: `The simulated system of the lesson “${lesson.term}”.` }
@@ -40,7 +46,7 @@ export function findPreview(route: Route): LinkPreview | null {
 }
 
 /**
- * Draws the previews of a lesson and of its puzzles.
+ * Draws the previews of a lesson, of its puzzles and of its incident.
  * @throws If there is no such lesson.
  */
 export async function renderPreviews(slug: string): Promise<{ file: string; svg: string }[]> {
@@ -61,8 +67,27 @@ export async function renderPreviews(slug: string): Promise<{ file: string; svg:
         loaded.module ? renderStage(createStartPlayer(loaded)) : renderBriefStage(loaded.puzzle),
       ),
     })),
+    ...incidents
+      .filter(({ fallacy }) => fallacies[fallacy].lesson === slug)
+      .map(({ id, title }) => ({
+        file: getIncidentFile(id),
+        svg: renderCard(sitePages.incidents.title, title, renderFallacies()),
+      })),
   ];
 }
+
+const renderFallacies = () => (
+  <svg viewBox="0 0 940 470" className={stageStyles.drawing} aria-hidden="true">
+    {Object.values(fallacies).map(({ name }, i) => (
+      <g key={name} transform={`translate(${(i % 2) * 480} ${16 + Math.floor(i / 2) * 110})`}>
+        <rect width={460} height={92} rx={20} fill="var(--surface)" stroke="var(--plum)" strokeWidth={2} />
+        <text x={230} y={56} textAnchor="middle" fontSize={30} fontWeight={700} fill="var(--ink)">
+          {name}
+        </text>
+      </g>
+    ))}
+  </svg>
+);
 
 const renderStage = (player: Player) => (
   <PlayerProvider value={player}>

@@ -80,6 +80,9 @@ test.each(slugs)(
     ]);
     const next = slugs[slugs.indexOf(slug) + 1];
     const cards = [...document.querySelectorAll<HTMLAnchorElement>(NEXT_CARD)];
-    expect(cards.map(({ pathname }) => pathname)).toEqual([next ? `/learn/${next}/` : '/course/summary/']);
+    const nextPath = next ? `/learn/${next}/` : '/course/summary/';
+    expect(cards.map(({ pathname }) => pathname)).toEqual([
+      slug === 'network-is-homogeneous' ? '/incidents/' : nextPath,
+    ]);
   },
 );

@@ -1,10 +1,7 @@
 /** The addresses of incidents, and the saved answers to them. It needs no incident's data. */
 
-import { type Card, getCardKey } from '#/web/pages/review/practice-answers';
+import { type Card, getCardKey, INCIDENT_SLUG } from '#/web/pages/review/practice-answers';
 import type { Mark, PracticeAnswer, Progress } from '#/web/progress';
-
-/** Stands for the lesson in the review cards of incidents. Their `cardId` is the incident's id. */
-export const INCIDENT_SLUG = 'incident';
 
 export const getIncidentCard = (id: string): Card => ({ slug: INCIDENT_SLUG, cardId: id });
 

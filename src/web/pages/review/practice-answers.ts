@@ -11,6 +11,8 @@ export interface Card {
 
 /** Stands for the lesson in the cards of generated cases. Their `cardId` is the drill's id. */
 export const DRILL_SLUG = 'drill';
+/** The same for “Which fallacy bit us?”, whose `cardId` is the incident's id. */
+export const INCIDENT_SLUG = 'incident';
 
 export const getCardKey = ({ slug, cardId }: Card): string => `${slug}/${cardId}`;
 

@@ -1,8 +1,10 @@
 /** Chooses the questions of the final test and of a review. */
 
 import { findCurrent } from '#/course/grading/successors';
+import { getIncidentCard, listIncidentAnswers } from '#/web/pages/incidents/incident-answers';
 import { getLessonProgress, type Progress } from '#/web/progress';
 import { shuffle } from '#/web/question/shuffle';
+import { incidents } from '../../../../lessons/incidents';
 import { type Card, getCardKey, listPracticeAnswers, listTestAnswers } from './practice-answers';
 import { type Candidate, getLastSeenMs, NEVER_SEEN, type QuestionPool } from './question-pool';
 import { countReviewsLeft, getSchedule, toDay } from './review-schedule';
@@ -10,7 +12,7 @@ import { countReviewsLeft, getSchedule, toDay } from './review-schedule';
 /** A question to ask, and the card that its answer counts for. */
 export interface SelectedQuestion extends Card {
   readonly questionId: string;
-  /** The heading of the section that explains it. */
+  /** The heading of the section that explains it. Empty for an incident, which a whole lesson explains. */
   readonly section: string;
 }
 
@@ -132,7 +134,8 @@ export interface Review {
 }
 
 /**
- * Chooses a different question for each card that is due at `nowMs`, and prefers unseen ones.
+ * Chooses a different question for each card that is due at `nowMs`, and prefers unseen ones. An incident that was
+ * answered is a card too, and is asked again as it is.
  * @param coreSlugs The lessons that keep one unseen question for the final test.
  */
 export function selectReview(
@@ -142,12 +145,14 @@ export function selectReview(
   coreSlugs: readonly string[],
 ): Review {
   const today = toDay(nowMs);
-  const cards = pools.flatMap((pool) =>
-    listCardIds(pool, progress).map((cardId) => {
-      const card = { slug: pool.slug, cardId, pool };
-      return { ...card, ...getSchedule(card, progress, nowMs) };
-    }),
-  );
+  const cards = [
+    ...pools.flatMap((pool) =>
+      listCardIds(pool, progress).map((cardId) => ({ slug: pool.slug, cardId, pool })),
+    ),
+    ...incidents
+      .filter(({ id }) => listIncidentAnswers(progress, id).length > 0)
+      .map(({ id }) => ({ ...getIncidentCard(id), pool: null })),
+  ].map((card) => ({ ...card, ...getSchedule(card, progress, nowMs) }));
   const limit = countReviewsLeft(progress, nowMs);
   const used = new Set<Candidate>();
   const questions = shuffle(cards, getCardKey, String(today))
@@ -155,6 +160,7 @@ export function selectReview(
     .sort((a, b) => Number(b.isMissed) - Number(a.isMissed) || a.dueDay - b.dueDay)
     .slice(0, limit)
     .flatMap((card) => {
+      if (!card.pool) return { slug: card.slug, cardId: card.cardId, questionId: card.cardId, section: '' };
       const candidate = rankCandidates(card, progress, coreSlugs.includes(card.slug)).find(
         (other) => !used.has(other),
       );

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import { coreLessons } from '#/web/pages/course/course-outline';
 import type { Progress } from '#/web/progress';
 import { listFinished } from './list-finished';
+import { INCIDENT_SLUG, listPracticeAnswers } from './practice-answers';
 import type { Review } from './select-questions';
 
 export interface ReviewPlan extends Review {
@@ -9,12 +10,12 @@ export interface ReviewPlan extends Review {
   readonly missingCount: number;
 }
 
-/** Downloads the scheduler and the finished lessons, only if there are any. Never rejects. */
+/** Downloads the scheduler and the finished lessons, only if there is anything to review. Never rejects. */
 async function loadPlan(progress: Progress): Promise<ReviewPlan> {
   const slugs = listFinished(progress).map(({ slug }) => slug);
+  const hasCards = slugs.length > 0 || listPracticeAnswers(progress, INCIDENT_SLUG).length > 0;
   const modules =
-    slugs.length > 0 &&
-    (await Promise.all([import('./load-pools'), import('./select-questions')]).catch(() => null));
+    hasCards && (await Promise.all([import('./load-pools'), import('./select-questions')]).catch(() => null));
   if (!modules) return { questions: [], waitDays: Infinity, missingCount: slugs.length };
   const [{ loadPools }, { selectReview }] = modules;
   const { pools, missingCount } = await loadPools(slugs);

@@ -1,0 +1,59 @@
+// @vitest-environment happy-dom
+import { act } from 'react';
+import { expect, test } from 'vitest';
+import { getProgressStore } from '#/web/progress/use-progress';
+import { click, clickButtons, clickWhenReady, getElement, readParts } from '#/web/ui/render.fixture';
+import { getProgress, openSite, readMain, readTitle, reload } from './site.fixture';
+
+const LATENCY = 'Latency is zero A call takes no time.';
+const RELIABLE = 'The network is reliable What I send arrives.';
+const HOMOGENEOUS = 'The network is homogeneous Every link is like mine.';
+
+const listResults = () => getProgress().practice['incident/slow-menu']?.map(({ isCorrect }) => isCorrect);
+
+test('a miss says what you would have seen, and only the first attempt ever is saved', async () => {
+  await openSite('/incidents/');
+  expect(readMain()).toContain('An invented incident');
+  clickButtons(RELIABLE);
+  expect(readParts('feedback')).toEqual([
+    'Not this one. You would have seen a message that was sent, but never arrived. Here every request gets its answer.',
+  ]);
+  clickButtons(HOMOGENEOUS);
+  expect(readParts('feedback')[0]).toMatch(/^Close\./);
+  clickButtons(LATENCY);
+  expect(readParts('headline')).toEqual(['Right We believed “Latency is zero”.']);
+  await expect.poll(listResults).toEqual([false]);
+
+  await reload();
+  clickButtons(LATENCY);
+  await act(() => getProgressStore().ready);
+  expect(listResults()).toEqual([false]);
+});
+
+test('Show me counts as a miss, names the fix, and leads on', async () => {
+  await openSite('/incidents/slow-menu/');
+  clickButtons('Show me');
+  expect(readParts('headline')).toEqual(['The answer: We believed “Latency is zero”.']);
+  expect(getElement('[data-shown=true]').textContent).toContain('The fix: Ask for all dishes');
+  await expect.poll(listResults).toEqual([false]);
+  click(getElement('[data-part=action] a'));
+  await expect.poll(readTitle).toBe('A stranger answers');
+});
+
+test('a review asks a due incident without any finished lesson, and names the lesson after a miss', async () => {
+  await openSite('/practice/');
+  const answers = [{ answeredAtMs: 1, mode: 'review', isCorrect: true }];
+  const practice = { 'incident/slow-menu': answers, 'incident/removed': answers };
+  await act(() => getProgressStore().importJson(JSON.stringify({ version: 10, lessons: {}, practice })));
+  await expect.poll(readMain).toContain('1 question to review');
+  await clickWhenReady('Start today’s review', RELIABLE, LATENCY, 'See your results');
+  expect(listResults()).toEqual([true, false]);
+  expect(readTitle()).toBe('Review: 0 of 1 right');
+  expect(getElement('[aria-labelledby=reread] a').textContent).toBe('Latency is zero');
+  await expect.poll(readMain).toContain('Nothing to review now');
+});
+
+test('an unknown incident is not found', async () => {
+  await openSite('/incidents/nothing/');
+  expect(document.title).toBe('Not found · Faultline');
+});

@@ -1,0 +1,32 @@
+import { Tile } from '#/web/pages/course/Tiles';
+import { INCIDENT_SLUG } from '#/web/pages/review/practice-answers';
+import { emptyProgress, type LessonStatus, useAllProgress } from '#/web/progress';
+import { sitePages } from '#/web/router/site-pages';
+import { incidents } from '../../../../lessons/incidents';
+import { getIncidentPath, listIncidentAnswers } from './incident-answers';
+
+function getStatus(answeredCount: number): LessonStatus {
+  if (answeredCount === 0) return 'new';
+  return answeredCount < incidents.length ? 'started' : 'done';
+}
+
+/** Leads to the first incident without an answer. */
+export function IncidentsTile() {
+  const progress = useAllProgress() ?? emptyProgress;
+  const open = incidents.filter(({ id }) => listIncidentAnswers(progress, id).length === 0);
+  const answeredCount = incidents.length - open.length;
+  return (
+    <Tile
+      to={open[0] ? `/${getIncidentPath(open[0].id)}` : '/incidents/'}
+      slug={INCIDENT_SLUG}
+      title={sitePages.incidents.title}
+      description="Read the symptoms, and name the cause"
+      note={
+        answeredCount > 0
+          ? `${answeredCount} of ${incidents.length} answered`
+          : `${incidents.length} incidents`
+      }
+      status={getStatus(answeredCount)}
+    />
+  );
+}
