@@ -213,7 +213,7 @@ export const incidents: readonly Incident[] = [
     against: {
       reliable: 'The courier is silent, but an accountant doesn’t call about that.',
       latency: 'Here nobody complains about slow answers.',
-      bandwidth: 'It is a lot of data, but the links carry it, and nothing is late.',
+      bandwidth: 'Here the links carry all the data, and nothing is late.',
       secure: 'Here every request comes from a real customer.',
       topology: 'Here every request finds the tracker.',
       administrator: 'Here nobody has released anything.',

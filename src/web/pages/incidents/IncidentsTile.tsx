@@ -20,7 +20,7 @@ export function IncidentsTile() {
       to={open[0] ? `/${getIncidentPath(open[0].id)}` : '/incidents/'}
       slug={INCIDENT_SLUG}
       title={sitePages.incidents.title}
-      description="Read the symptoms, and name the cause"
+      description="From symptoms to the cause"
       note={
         answeredCount > 0
           ? `${answeredCount} of ${incidents.length} answered`
