@@ -63,7 +63,7 @@ test('the core course ends with what the learner has done, and what to do next',
     .click();
   const getLinks = (name: string) => page.getByRole('region', { name }).getByRole('link');
   await expect(getLinks('Not finished yet')).toHaveCount(coreSlugs.length - 1);
-  await expect(getLinks('What to do next')).toHaveText(['Review', 'Puzzles', 'Lab']);
+  await expect(getLinks('What to do next')).toHaveText(['Your system', 'Review', 'Puzzles', 'Lab']);
   await axe('the summary');
 });
 

@@ -121,8 +121,9 @@ export const core = [
   'partial-failure',
   'split-brain',
   'cascading',
-  'raft',
-  'raft-log',
+  'circuit-breaker',
+  'outbox',
+  'starting-small',
 ];
 
 /**
@@ -136,4 +137,4 @@ export const game = [
 ];
 
 /** The Breaks that end the core's final test, as puzzle ids. No lesson or list shows them. */
-export const finalBreaks = ['lamp-back-on', 'stale-leader-read'];
+export const finalBreaks = ['lamp-back-on', 'forget-the-parcel'];

@@ -110,6 +110,33 @@ export const quiz = [
 ];
 
 export const reserve = [
+  ask.transfer('refund-email', 'A refund without its email', {
+    question:
+      'A few customers get their refund, but never the email about it. The logs show no error, and it happens mostly during deploys. Which change makes sure that every refund gets its email?',
+    exhibit: exhibit.code('refund.ts', [
+      'await db.transaction((tx) =>',
+      '  tx.saveRefund(order));',
+      'await mailQueue.publish(order.id);',
+    ]),
+    section: 'Save the message with the data',
+    hints: ['A deploy stops the process between two lines. What on the disk says that an email is due?'],
+    reason:
+      'Only what is saved with the data survives a crash. So save the message there, and send it until it is confirmed.',
+    options: [
+      answer('row', 'Save the email as a row in the transaction, and send it from there.').right(
+        'The refund and its email are saved together. After a restart, a relay finds the row and sends it.',
+      ),
+      answer('retry', 'Retry `publish` with backoff, until the queue confirms it.').wrong(
+        'The retry loop is in memory. A process that stops before or during the loop forgets the email.',
+      ),
+      answer('second-row', 'Save the email as a row after the transaction, and send it from there.').wrong(
+        'These are still two writes. The process can stop after the refund is saved, and before the row is.',
+      ),
+      answer('durable', 'Make the queue store each message on three servers.').wrong(
+        'The queue hasn’t lost these messages. The process stopped before it published them.',
+      ),
+    ],
+  }),
   ask.predict('after-restart', 'A crash after saving an order', variants.savesFirst, {
     pauseBefore: { type: 'delivered', kind: 'order', nth: 2 },
     question:

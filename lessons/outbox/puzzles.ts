@@ -34,6 +34,7 @@ import {
   NOTIFY_DELAY_US,
   repeatsShip,
   saving,
+  shipping,
   shipsTwice,
   shopCrash,
   shopRestart,
@@ -42,6 +43,8 @@ import {
 import createTimeline from './timeline';
 
 const [CLEO, DAN] = [3, 4];
+const purchase = { at: 0, node: 'customers', op: { f: 'buy', value: 'lamp' } };
+const wipe = { type: 'crashed', node: 'warehouse' } as const;
 const isBenSkipped = isSkipped(BEN);
 const areBothMissing = run.counts('missing', 2);
 const isWarehouseUp = now.node('warehouse', { status: 'running' });
@@ -198,11 +201,7 @@ export default definePuzzles(
     variant: {
       knobs: { notification: 'outbox', deduplicates: true },
       params: { remembersOnlyHighest: true, customerTimeoutUs: 60 * second },
-      workload: [ANN, BEN, CLEO, DAN].map(() => ({
-        at: 0,
-        node: 'customers',
-        op: { f: 'buy', value: 'lamp' },
-      })),
+      workload: [ANN, BEN, CLEO, DAN].map(() => purchase),
     },
     network: {
       holds: ['order'],
@@ -270,5 +269,67 @@ export default definePuzzles(
       },
     ],
     fix: { variant: { params: { remembersOnlyHighest: false } } },
+  },
+  {
+    kind: 'break',
+    id: 'forget-the-parcel',
+    title: 'Send Ben two lamps, and Ann one',
+    rules:
+      'A shop’s <Term>outbox</Term> repeats each order until the warehouse confirms it. The warehouse saves order numbers on its disk, and ignores repeats. You deliver orders and confirmations. You can wipe that disk once, and wait once.',
+    concept: 'A forgotten message ID',
+    hints: ['Which orders are still in the outbox when the warehouse forgets its numbers?'],
+    scenario: { ...scenario, scene: 'two-parcels' },
+    variant: {
+      knobs: { notification: 'outbox', deduplicates: true },
+      params: { customerTimeoutUs: 60 * second },
+      workload: [ANN, BEN].map(() => purchase),
+    },
+    network: {
+      holds: ['order', 'shipped'],
+      untilUs: 600 * ms,
+      actions: [
+        {
+          id: 'wipe',
+          label: 'Wipe the disk',
+          commands: [crash('warehouse', { disk: 'lost' }), restart('warehouse')],
+        },
+      ],
+    },
+    goals: [
+      goal('Ben gets two lamps', 'Ben didn’t get two lamps', shipsTwice(BEN)),
+      goal('Ann gets exactly one', 'Ann didn’t get exactly one lamp', run.has(shipping(ANN), 1)),
+    ],
+    explanations: [
+      say(
+        'Ben’s order was still in the outbox, but the warehouse had forgotten its number. Keep each ID for as long as a repeat can come.',
+      ),
+    ],
+    deadEnds: [
+      say(
+        'Ann’s order was still in the outbox, and the warehouse had forgotten her number.',
+        shipsTwice(ANN),
+      ),
+      say(
+        'Ben’s order is confirmed, so it has left the outbox. The shop won’t repeat it.',
+        now.stores('shop', 'sent', BEN),
+      ),
+      say(
+        'You wiped the disk before Ben’s first lamp, so the warehouse will remember his number.',
+        run.has(wipe),
+        not(run.inOrder(shipping(BEN), wipe)),
+      ),
+      say('You have used your wait, and no repeat has brought Ben a second lamp.'),
+    ],
+    outcomes: [
+      {
+        when: [shipsTwice(BEN), not(shipsTwice(ANN))],
+        decidedBy: [{ type: 'delivered', kind: 'ship', contains: BEN }],
+        text: 'The warehouse shipped Ben’s order again',
+        status: 'violated',
+        reaction: { person: 'Ben', mood: 'annoyed', says: 'I ordered only one!' },
+      },
+      { when: [shipsTwice(ANN)], text: 'The warehouse shipped Ann’s order again', status: 'violated' },
+      { when: [not(hasExtra)], text: 'No order was shipped twice', status: 'ok' },
+    ],
   },
 );

@@ -217,3 +217,23 @@ export const doomedCopies = still({
     },
   ],
 });
+
+export const staleBalance = still({
+  checks: [
+    {
+      quote: 'S2 has paid Alice in term 2.',
+      expect: [
+        run.returns('alice-withdraws', true),
+        now.node('S2', { state: { role: 'leader', currentTerm: 2 } }),
+      ],
+    },
+    {
+      quote: 'S3 is still in term 1, and has told Bob “$100”.',
+      expect: [
+        now.node('S3', { state: { currentTerm: 1 } }),
+        run.has({ type: 'completed', node: 'bob' }),
+        run.violates('linearizable'),
+      ],
+    },
+  ],
+});

@@ -158,9 +158,11 @@ export default definePuzzles(
   {
     kind: 'break',
     id: 'stale-leader-read',
+    isOptional: true,
     title: 'Show Bob money that is gone',
-    rules:
-      'Three <Term>Raft</Term> servers keep a $100 account. A leader pays once a second server copies the payout, but reads the balance from its own copy. Alice wants $60, and won’t retry. You deliver the messages.',
+    situation:
+      'Three <Term>Raft</Term> servers keep a $100 account. A leader pays once a second server copies the payout, but reads the balance from its own copy.',
+    rules: 'Get Alice her $60, and then let Bob see $100. Alice won’t retry. You deliver the messages.',
     concept: 'Stale read from an old leader',
     hints: [
       'A leader knows of every payout that it has made. Could another server pay Alice?',

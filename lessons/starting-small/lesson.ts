@@ -123,6 +123,34 @@ export const quiz = [
 ];
 
 export const reserve = [
+  ask.transfer('gift-card-releases', 'Two releases, a week apart', {
+    question:
+      'Your app asks a print shop to mail gift cards. A few requests and replies get lost. The print shop checks idempotency keys, if you send them. Which plan adds no new problem in either week?',
+    exhibit: exhibit.config('gift-cards-client.yaml', [
+      'endpoint: POST /cards',
+      'timeout: 2s',
+      'retries: 0',
+      'idempotency_key: none',
+    ]),
+    section: 'Each release must be safe by itself',
+    hints: ['Look at the first week of each plan. What happens if only the print shop’s reply is lost?'],
+    reason:
+      'Each release must be safe without the next one. Make a call safe to repeat before anything repeats it.',
+    options: [
+      answer('keys-first', 'Send keys this week, and add an outbox next week.').right(
+        'Keys alone repeat nothing. When the outbox begins to repeat requests, the print shop already recognises them.',
+      ),
+      answer('outbox-first', 'Add an outbox this week, and send keys next week.').wrong(
+        'An outbox is a retry too. For a week, each lost reply makes the print shop mail a second card.',
+      ),
+      answer('retry-first', 'Retry once this week, and send keys next week.').wrong(
+        'One retry is enough for a second card, whenever the request arrived and only its reply was lost.',
+      ),
+      answer('breaker-first', 'Add a circuit breaker this week, and retry next week.').wrong(
+        'A breaker stops calls to a failing service. It doesn’t make a repeat harmless, so the retry mails extra cards.',
+      ),
+    ],
+  }),
   ask.predict('losses-to-stop', 'A shop without patterns', variants.noSafeguards, {
     question:
       'The shop has four workers and no timeouts. Twice, for 5 s, the link to Payments loses one message in five. How many lost messages stop the shop?',

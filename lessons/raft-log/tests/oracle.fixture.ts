@@ -1,10 +1,13 @@
 import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import { getWriteReasons } from '#/course/results/raft-reasons.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+import electionOracle from '../../raft/tests/oracle.fixture';
 
 type Entry = { readonly index: number; readonly term: number; readonly f: string; readonly value: unknown };
 
 const oracle: SceneOracle = (run) => {
+  // The bank draws terms and crowns, and no logs.
+  if (run.scene === 'account') return electionOracle(run);
   const { history, view, marks, getTexts } = run;
   const applied = history.flatMap((item) =>
     item.type === 'recorded' && item.record.kind === 'effect' && item.record.name === 'applied'

@@ -162,6 +162,9 @@ function describeEvent({ trigger, entries, after }: SceneEvent): string | null {
   const { kind, body } = asMessage<CheckoutMessages>(trigger);
   if (kind === 'order')
     return `The shop saves and sends ${getCustomerName(body.orderNumber)}’s order, #${body.orderNumber}.${loss}`;
+  // The sentences on ignored orders leave no room for their confirmations.
+  if (kind === 'shipped' && !after.params.remembersOnlyHighest)
+    return `${getCustomerName(body.orderNumber)}’s order is confirmed, and no longer in the outbox.`;
   if (kind !== 'ship') return null;
   if (entries.some(({ type }) => type === 'persisted')) return `The warehouse ships #${body.orderNumber}.`;
   const last = getNodeDisk<CheckoutDisk>(getRoleNodes(after, 'warehouse')[0]).parcels?.at(-1);
@@ -218,7 +221,7 @@ const createScene = (lineYs: readonly number[], height: number): Scene => ({
     if (kind === 'confirmed') return { text: 'thanks', tone: 'ok', size: 14 };
     // Only an outbox waits for the acknowledgement.
     return kind === 'shipped' && params.notification === 'outbox'
-      ? { text: 'confirmed', tone: 'ok', size: 14 }
+      ? { text: `confirm ${getCustomerName(body.orderNumber)}`, tone: 'ok', size: 14 }
       : null;
   },
 

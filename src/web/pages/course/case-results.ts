@@ -5,7 +5,7 @@ import { DRILLS, type DrillId, type ListedDrill } from '#/course/drills/drills';
 import { DRILL_SLUG, findTestAnswer, listTestAnswers } from '#/web/pages/review/practice-answers';
 import type { Progress } from '#/web/progress';
 import type { FirstAttemptResult } from '#/web/progress/answer';
-import { coreLessons } from './course-outline';
+import { getTestContents } from './test-contents';
 
 const TESTED_DRILLS: readonly DrillId[] = ['linearizable-order', 'lamport-stamps'];
 export const TEST_LEVEL: Level = 2;
@@ -18,7 +18,7 @@ export interface CaseResult {
 
 /** Lists the drills that this learner's test has. It has none if its questions were all answered before it had cases. */
 export function listCaseResults(progress: Progress): CaseResult[] {
-  const tookFirstVersion = coreLessons.every(({ slug }) =>
+  const tookFirstVersion = getTestContents(progress).lessons.every(({ slug }) =>
     listTestAnswers(progress, slug).some(({ testVersion = 1 }) => testVersion === 1),
   );
   const answers = listTestAnswers(progress, DRILL_SLUG);

@@ -1,8 +1,16 @@
-import { finalBreaks } from 'virtual:lesson-puzzle-index';
-import { expect, it } from 'vitest';
-import { emptyLessonProgress, emptyProgress, type PracticeAnswer, type Progress } from '#/web/progress';
+import { finalBreaks, puzzles as listedPuzzles } from 'virtual:lesson-puzzle-index';
+import { assert, expect, it } from 'vitest';
+import {
+  emptyLessonProgress,
+  emptyProgress,
+  getPuzzleMark,
+  type PracticeAnswer,
+  type Progress,
+} from '#/web/progress';
 import type { Credit } from '#/web/progress/credit';
+import { parseProgress } from '#/web/progress/parse-progress';
 import { emptyPuzzleProgress } from '#/web/progress/puzzle-progress';
+import { readReleaseFiles } from '../releases/releases.fixture';
 import { listCaseResults } from './case-results';
 import { describeResults, listBreakResults, listCoreResults, planTest } from './core-results';
 import { coreSkills } from './core-skills';
@@ -42,8 +50,41 @@ function getEnding(
   };
 }
 
-it('names a skill for each core lesson', () => {
-  expect(Object.keys(coreSkills)).toEqual(slugs);
+const parsed = parseProgress(readReleaseFiles('progress.json')['final-test-with-raft'] ?? '');
+assert(parsed.ok);
+const earlierPass = parsed.progress;
+
+const describeProgress = (progress: Progress) =>
+  describeResults(listCoreResults(progress), listCaseResults(progress), listBreakResults(progress, 0));
+
+it('names a skill for each lesson of the test, and of the earlier test', () => {
+  const earlierSlugs = listCoreResults(earlierPass).map(({ slug }) => slug);
+  expect(new Set(Object.keys(coreSkills))).toEqual(new Set([...slugs, ...earlierSlugs]));
+});
+
+it('keeps the pass and the score of a test that ended with Raft', () => {
+  expect(describeProgress(earlierPass)).toEqual({
+    title: 'You finished the test',
+    text: 'You got 16 of 16 questions right without help. You got 2 of 2 exercises right without help. You solved 2 of 2 puzzles.',
+    action: null,
+  });
+});
+
+it('continues an unfinished earlier test as the current one, with the answers that still count', () => {
+  const answers = Object.entries(earlierPass.practice).filter(([key]) => !key.startsWith('raft-log/'));
+  expect(describeProgress({ ...earlierPass, practice: Object.fromEntries(answers) }).text).toMatch(
+    /^You got 14 of 14 questions .* You have 3 questions and 1 puzzle left.$/,
+  );
+});
+
+it('gives Raft’s lesson the Break that ended the earlier test, with its credit', () => {
+  const puzzle = listedPuzzles.find(({ id }) => id === 'stale-leader-read');
+  assert(puzzle);
+  expect([puzzle.lesson, getPuzzleMark(earlierPass, puzzle)]).toEqual(['raft-log', 'unaided']);
+});
+
+it('ends with Breaks of core lessons', () => {
+  expect(finalBreaks.filter(({ lesson }) => !slugs.includes(lesson))).toEqual([]);
 });
 
 it('calls the course finished only if no lesson was skipped', () => {

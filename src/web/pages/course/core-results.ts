@@ -1,5 +1,5 @@
 /** Where a learner stands in the core course, and how the ending says so. */
-import { finalBreaks, type ListedPuzzle } from 'virtual:lesson-puzzle-index';
+import type { ListedPuzzle } from 'virtual:lesson-puzzle-index';
 import type { ListedLesson } from 'virtual:lessons';
 import { formatCount, formatList } from '#/engine/text';
 import { listFinished } from '#/web/pages/review/list-finished';
@@ -9,7 +9,7 @@ import type { FirstAttemptResult } from '#/web/progress/answer';
 import { canEarnTick } from '#/web/progress/credit';
 import { formatLocalDate } from '#/web/progress/timestamps';
 import type { CaseResult } from './case-results';
-import { coreLessons } from './course-outline';
+import { getTestContents } from './test-contents';
 
 export interface CoreResult extends ListedLesson {
   readonly isFinished: boolean;
@@ -21,7 +21,7 @@ export interface CoreResult extends ListedLesson {
 
 export function listCoreResults(progress: Progress): CoreResult[] {
   const finished = listFinished(progress);
-  return coreLessons.map((lesson) => ({
+  return getTestContents(progress).lessons.map((lesson) => ({
     ...lesson,
     isFinished: finished.includes(lesson),
     test: findTestAnswer(listTestAnswers(progress, lesson.slug)),
@@ -40,7 +40,7 @@ export interface BreakResult {
 }
 
 export const listBreakResults = (progress: Progress, nowMs: number): BreakResult[] =>
-  finalBreaks.map((puzzle) => {
+  getTestContents(progress).breaks.map((puzzle) => {
     const { credit, firstAttempt } = getPuzzleProgress(progress, puzzle.id);
     const mark = getPuzzleMark(progress, puzzle);
     const canRetest = mark === 'revisit' && canEarnTick(credit, formatLocalDate(nowMs));
@@ -99,7 +99,8 @@ export function describeResults(
 } {
   const total = results.length;
   const tested = [...results, ...cases].filter(({ test }) => test).length;
-  const isFinished = results.every((result) => result.isFinished);
+  // The earlier test has lessons that are no longer essential, and lacks some that are.
+  const isFinished = results.every((result) => result.isFinished && result.isCore);
   const played = breaks.filter(({ mark }) => mark !== 'open');
   const solved = breaks.filter(({ mark }) => mark === 'unaided');
   if (tested + played.length === 0)

@@ -14,6 +14,10 @@ export const coreSkills: Readonly<Record<string, string>> = {
   'partial-failure': 'Replace a silent server without assuming that it is dead',
   'split-brain': 'Spot a majority check that allows two leaders',
   cascading: 'Keep retries from turning an overload into an outage',
+  'circuit-breaker': 'Tell when a circuit breaker stops good calls too',
+  outbox: 'Spot a message that a crash can lose after a save',
+  'starting-small': 'Choose which safeguard a call needs first',
+  // Only in the earlier test: see `test-contents.ts`.
   raft: 'Tell what slow messages can do to a Raft election',
   'raft-log': 'Tell when a write in Raft can no longer be lost',
 };

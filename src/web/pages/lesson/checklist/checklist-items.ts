@@ -98,10 +98,11 @@ WHERE parcels.order_id IS NULL
   },
   {
     id: 'review',
-    statement: 'After an incident, you repair the cause',
-    risk: 'The same fault comes back.',
-    firstStep: 'Take the last incident with this call. Write down its cause, who repairs it, and by when.',
-    lesson: 'topology-does-not-change',
+    statement: 'After an incident, you ask which fallacy bit you',
+    risk: 'The false assumption stays in your code, so the same fault comes back.',
+    firstStep:
+      'Take the last incident with this call. Write down which of the eight fallacies caused it, who repairs that, and by when.',
+    lesson: 'network-is-reliable',
   },
 ];
 
