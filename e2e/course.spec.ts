@@ -4,13 +4,13 @@ import { waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
 import { coreSlugs, lessonSlugs } from './support/lesson-slugs';
 
-test('links every lesson, with a drawing and its times', async ({ page }) => {
+test('links every lesson, with a drawing and its time', async ({ page }) => {
   await page.goto('course/');
   await waitForPage(page);
   const lessons = page.locator('section[aria-labelledby^=part-] li');
-  await expect(
-    lessons.filter({ hasText: /\d+ min reading, \d+ min practice$/ }).getByRole('link'),
-  ).toHaveCount(lessonSlugs.length);
+  await expect(lessons.filter({ hasText: /\d+ min( Essential)?\s*$/ }).getByRole('link')).toHaveCount(
+    lessonSlugs.length,
+  );
   await expect(lessons.locator('> svg')).toHaveCount(lessonSlugs.length);
 });
 

@@ -126,9 +126,7 @@ test('leads to one page that says whom each tool is for', async ({ page, axe }) 
   const links = page.getByRole('navigation', { name: 'Main' }).getByRole('link');
   await expect(links).toHaveText(['Course', 'Puzzles', 'Lab']);
   await page.getByRole('contentinfo').getByRole('link', { name: 'Tools' }).click();
-  const names = ['Your system', 'Lab', 'Review', 'Glossary', ...SIDE_TOOLS.map(({ name }) => name)];
-  await expect(page.getByRole('main').getByRole('listitem')).toContainText(
-    names.map((name) => `${name} For`),
-  );
+  const names = ['Your system', ...SIDE_TOOLS.map(({ name }) => name)];
+  await expect(page.getByRole('main').getByRole('heading', { level: 2 })).toHaveText(names);
   await axe('the tools');
 });

@@ -41,10 +41,23 @@ test('explains the address of a lesson or a puzzle that doesn’t exist', async 
 
 test('the course page counts finished lessons, and leads to the next', async () => {
   await openSite('/course/');
-  expect(findButton('Start lesson')?.getAttribute('href')).toBe('../learn/neither/');
+  const readLengths = () =>
+    [...document.querySelectorAll('#core li > a')].slice(1).map((link) => link.getAttribute('href'));
+  expect(readLengths()).toEqual(['../learn/neither/', '../learn/neither/']);
   finishLesson('neither');
   expect(readMain()).toMatch(/\D1 of \d+ done/);
   expect(findButton('Open lesson')?.getAttribute('href')).toBe('../learn/network-is-reliable/');
+  finishLesson('network-is-reliable');
+  finishLesson('latency-is-zero');
+  expect(readLengths()).toEqual(['../learn/failover/', '../learn/bandwidth-is-infinite/']);
+});
+
+test('Tools repeats no link of the header or footer', async () => {
+  await openSite('/tools/');
+  const readLinks = (selector: string) =>
+    [...document.querySelectorAll(selector)].map((link) => link.getAttribute('href'));
+  expect(readLinks('main li a')).toContain('../system/');
+  expect(readLinks('nav a').filter((href) => readLinks('main li a').includes(href))).toEqual([]);
 });
 
 test('saves a chosen theme, and forgets it for the system’s', async () => {

@@ -2,8 +2,9 @@ import { expect, it } from 'vitest';
 import { formatLessonTime } from './lesson-time';
 
 it.each([
-  [1, '15 min reading, 10 min practice'],
-  [6, '1 h 30 min reading, 1 h practice'],
-])('sums reading and practice separately over %i lessons', (length, text) => {
+  [1, '25 min'],
+  [3, '1½ hours'],
+  [7, '3 hours'],
+])('sums reading and practice over %i lessons', (length, text) => {
   expect(formatLessonTime(Array(length).fill({ minutes: { reading: 15, practice: 10 } }))).toBe(text);
 });

@@ -1,15 +1,12 @@
 import type { LessonMinutes } from '#/web/pages/lesson/lesson-module';
 
-/** Formats minutes as "45 min" or "1 h 45 min". An hour or more is rounded to five minutes. */
-function formatMinutes(estimate: number): string {
-  const minutes = estimate < 60 ? estimate : 5 * Math.round(estimate / 5);
-  const [hours, rest] = [Math.floor(minutes / 60), minutes % 60];
-  return [hours > 0 && `${hours} h`, rest > 0 && `${rest} min`].filter(Boolean).join(' ');
+/** Formats an estimate as "45 min" or "5½ hours". From 75 minutes, it is rounded to half hours. */
+export function formatMinutes(minutes: number): string {
+  if (minutes < 75) return `${minutes} min`;
+  const halfHours = Math.round(minutes / 30);
+  return `${Math.floor(halfHours / 2)}${halfHours % 2 === 1 ? '½' : ''} hours`;
 }
 
-/** Formats the total time of some lessons: "15 min reading, 10 min practice". */
-export function formatLessonTime(lessons: readonly { readonly minutes: LessonMinutes }[]): string {
-  const format = (kind: keyof LessonMinutes) =>
-    `${formatMinutes(lessons.reduce((sum, { minutes }) => sum + minutes[kind], 0))} ${kind}`;
-  return `${format('reading')}, ${format('practice')}`;
-}
+/** Formats the total time of some lessons, reading and practice together. */
+export const formatLessonTime = (lessons: readonly { readonly minutes: LessonMinutes }[]): string =>
+  formatMinutes(lessons.reduce((sum, { minutes }) => sum + minutes.reading + minutes.practice, 0));
