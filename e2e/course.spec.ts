@@ -4,10 +4,12 @@ import { waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
 import { coreSlugs, lessonSlugs } from './support/lesson-slugs';
 
+const LESSON_TILES = 'section[aria-labelledby^=part-] li:has(a[href*="learn/"])';
+
 test('links every lesson, with a drawing and its time', async ({ page }) => {
   await page.goto('course/');
   await waitForPage(page);
-  const lessons = page.locator('section[aria-labelledby^=part-] li');
+  const lessons = page.locator(LESSON_TILES);
   await expect(lessons.filter({ hasText: /\d+ min( Essential)?\s*$/ }).getByRole('link')).toHaveCount(
     lessonSlugs.length,
   );
@@ -26,7 +28,7 @@ test('lists the lessons in order, and marks the core', async ({ page, axe }) => 
   await page.goto('course/');
   await waitForPage(page);
   await axe('the course page');
-  const tiles = page.locator('section[aria-labelledby^=part-] li');
+  const tiles = page.locator(LESSON_TILES);
   const readSlugs = (links: HTMLAnchorElement[]) => links.map(({ pathname }) => pathname.split('/').at(-2));
   expect(await tiles.getByRole('link').evaluateAll(readSlugs)).toEqual(lessonSlugs);
   const coreTiles = tiles.filter({ has: page.getByText('Essential', { exact: true }) });

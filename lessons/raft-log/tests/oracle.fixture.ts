@@ -1,13 +1,22 @@
 import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import { getWriteReasons } from '#/course/results/raft-reasons.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
-import electionOracle from '../../raft/tests/oracle.fixture';
 
 type Entry = { readonly index: number; readonly term: number; readonly f: string; readonly value: unknown };
 
+/** The bank draws each server's term, and no logs. */
+const accountOracle: SceneOracle = (run) => [
+  getWriteReasons(run),
+  ...run.view.nodes
+    .filter(({ role }) => role === 'server')
+    .map(({ id, durable }) => {
+      const term = (durable['term and vote'] as { currentTerm: number } | undefined)?.currentTerm ?? 0;
+      return !run.getTexts(id).includes(`term ${term}`) && `${id} doesn’t show term ${term}`;
+    }),
+];
+
 const oracle: SceneOracle = (run) => {
-  // The bank draws terms and crowns, and no logs.
-  if (run.scene === 'account') return electionOracle(run);
+  if (run.scene === 'account') return accountOracle(run);
   const { history, view, marks, getTexts } = run;
   const applied = history.flatMap((item) =>
     item.type === 'recorded' && item.record.kind === 'effect' && item.record.name === 'applied'
