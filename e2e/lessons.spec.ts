@@ -133,6 +133,21 @@ async function solveArticle(
   await visit(sandbox, 'free play, after the first attack');
 }
 
+/** Each view of a brief has its own moves, and its board may scroll. So its rail must be in sight, and uncovered. */
+async function expectUsableCards(frame: Locator, state: string): Promise<void> {
+  const findCoveredControls = await watchControls(frame);
+  softExpect(await findCoveredControls(), `controls of ${state}`).toEqual([]);
+  softExpect(await findOverlaps(frame), `overlaps of ${state}`).toEqual([]);
+  const { width, height } = frame.page().viewportSize() as ViewportSize;
+  if (height < 500) return;
+  if (width > LOW_PHONE.width) softExpect(await measureOverflow(frame), `overflow of ${state}`).toBe(0);
+  const parts = frame.locator(
+    '[data-part=prompt] > :not(:empty), [data-part=action], [data-part=controls] > *',
+  );
+  for (const part of await parts.all())
+    await softExpect(part, `rail of ${state}`).toBeInViewport({ ratio: 0.99 });
+}
+
 /** Checks the opening before a fault and after one, on a phone and on a laptop. Returns its frame. */
 async function expectReadableOpening(page: Page, slug: string): Promise<Locator> {
   await page.setViewportSize(LOW_PHONE);
@@ -165,6 +180,11 @@ for (const [slug, size] of sampleLessonVariants(SIZES, SIZES.length)) {
     let startHeight = 0;
     let findMovedControls = async (): Promise<string[]> => [];
     await solveArticle(page, slug, async (frame, state) => {
+      softExpect(
+        await page.evaluate(() => document.documentElement.scrollWidth),
+        `page width of ${state}`,
+      ).toBeLessThanOrEqual(size.width);
+      if ((await frame.getAttribute('data-kind')) === 'brief') return expectUsableCards(frame, state);
       const { height } = await getBox(getByPart(frame, 'stage-area'));
       if (/at its start|after the first attack/.test(state)) {
         startHeight = 0;
@@ -180,10 +200,6 @@ for (const [slug, size] of sampleLessonVariants(SIZES, SIZES.length)) {
         softExpect(Math.abs(height - startHeight), `resizing of the stage of ${state}`).toBeLessThan(2);
       }
       softExpect(await measureOverflow(frame), `overflow of ${state}`).toBe(0);
-      softExpect(
-        await page.evaluate(() => document.documentElement.scrollWidth),
-        `page width of ${state}`,
-      ).toBeLessThanOrEqual(size.width);
       await expectReadableText(frame, state);
     });
     await openFolds(page);

@@ -63,10 +63,14 @@ export async function solveBrief(
   { reasons }: Brief,
   design: string,
   input = pointerDriver(getPage(scope)),
+  visit: (state: string) => Promise<void> = async () => {},
 ): Promise<void> {
   await buildDesign(scope, design, input);
+  await visit('with the right cards');
   await attack(scope, input);
+  await visit('after part 1');
   await input.press(button(scope, 'Go to part 2'));
+  await visit('in part 2');
   await input.press(
     scope.getByRole('button', { name: reasons.find(({ rebuttal }) => !rebuttal)?.text ?? '' }),
   );

@@ -162,17 +162,17 @@ async function solveDefend(
   }
 }
 
-/** Plays a puzzle's recorded solution, and waits for the win. Doesn't visit a brief, whose board may scroll. */
+/** Plays a puzzle's recorded solution, and waits for the win. */
 export async function solvePuzzle(
   frame: Locator,
   { puzzle, moves }: SolvedPuzzle,
   input = pointerDriver(frame.page()),
   visit: Visit = async () => {},
 ): Promise<void> {
-  if (puzzle.kind === 'brief') return solveBrief(frame, puzzle, moves[0] ?? '', input);
   const visitState: Visit = (state) => visit(`${puzzle.id} ${state}`);
   await visitState('at its start');
-  if (puzzle.kind === 'defend') await solveDefend(frame, puzzle, moves[0] ?? '', input, visitState);
+  if (puzzle.kind === 'brief') await solveBrief(frame, puzzle, moves[0] ?? '', input, visitState);
+  else if (puzzle.kind === 'defend') await solveDefend(frame, puzzle, moves[0] ?? '', input, visitState);
   else
     for (const move of moves) {
       if (puzzle.kind === 'live') {

@@ -7,7 +7,7 @@ const bobGets = (contains: number) => ({ type: 'completed', node: 'bob', contain
 /** Shows whether Bob's read starts after Alice's write has ended, and still finds a lamp that is off. */
 export default defineTimeline({
   lanes: { alice: 'Alice', A: 'A', B: 'B', bob: 'Bob' },
-  untilUs: 220 * ms,
+  untilUs: 170 * ms,
   arrows: [
     { on: { type: 'sent', kind: 'replicate' }, label: 'update', isDeciding: true },
     { on: { type: 'sent', kind: 'read' }, label: '', isDeciding: true },

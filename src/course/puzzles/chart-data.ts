@@ -61,7 +61,7 @@ function listBacklog({ requests }: RunHistory, startUs: Micros): ChartData['line
     { at: startedAt, by: 1 },
     ...(endedAt === null ? [] : [{ at: endedAt, by: -1 }]),
   ]);
-  const counts = new Map<Micros, number>();
+  const counts = new Map<Micros, number>([[0, 0]]);
   let count = 0;
   for (const { at, by } of changes.sort((a, b) => a.at - b.at)) {
     count += by;

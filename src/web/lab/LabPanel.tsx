@@ -217,6 +217,8 @@ export function LabPanel(props: LabPanelProps) {
       <div className={cx(styles.lab, player.scene.size && styles.compact)} data-part="lab">
         <PuzzleFrame
           layout="lab"
+          hasNoGoal
+          hasLargeRail
           band={
             <LabBand
               badge={result.verdict ?? 'No result yet'}

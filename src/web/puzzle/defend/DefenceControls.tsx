@@ -22,8 +22,8 @@ const MAX_SHORT_LABEL_LENGTH = 16;
 const MAX_CELL_LENGTH = 28;
 /** The controls stand below the stage, and the two share a low screen. */
 const PHONE_QUERY = '(width < 40rem) and (height < 50rem)';
-/** More rows of a grid would make the stage too small to read. */
-const MAX_PHONE_ROWS = 3;
+/** More rows of a grid fit neither below a phone's stage nor above a laptop's lanes. */
+const MAX_SHORT_GRID_ROWS = 3;
 
 interface ControlProps {
   state: DefendState;
@@ -193,10 +193,13 @@ function TestLimits({ state, index }: Omit<TestProps, 'defence'>) {
   );
 }
 
+export const hasManyRows = ({ puzzle, defences }: DefendState): boolean =>
+  defences.length + (puzzle.isDilemma ? 1 : 0) > MAX_SHORT_GRID_ROWS;
+
 /** Whether the tests are shown as a grid, whose cells have their outcomes. */
-export function useHasGrid({ puzzle, defences, loaded }: DefendState): boolean {
-  const isTooTall =
-    useMediaQuery(PHONE_QUERY) && defences.length + (puzzle.isDilemma ? 1 : 0) > MAX_PHONE_ROWS;
+export function useHasGrid(state: DefendState): boolean {
+  const { puzzle, loaded } = state;
+  const isTooTall = useMediaQuery(PHONE_QUERY) && hasManyRows(state);
   const isSceneCompact = getScene(puzzle.scenario, loaded.module).size !== undefined;
   return (
     hasSingleChoice(puzzle) &&
