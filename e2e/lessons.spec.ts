@@ -7,7 +7,7 @@ import { sample } from '../src/engine/sim/testing/sample.fixture';
 import { button, getByPart, openEmbed, openLesson } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { feedback, readSolvedPuzzles, skipToResult, solvePuzzle } from './support/frame';
-import { measureOverflow, watchControls } from './support/frame-layout';
+import { findCoveredControls, measureOverflow, watchControls } from './support/frame-layout';
 import { pointerDriver } from './support/input-driver';
 import { openArticle, openFolds, revealPuzzle, revealQuiz, revealSandbox } from './support/lesson-puzzles';
 import { lessonSlugs, listArticlePuzzleIds, sampleLessonVariants, sampleSlugs } from './support/lesson-slugs';
@@ -135,8 +135,7 @@ async function solveArticle(
 
 /** Each view of a brief has its own moves, and its board may scroll. So its rail must be in sight, and uncovered. */
 async function expectUsableCards(frame: Locator, state: string): Promise<void> {
-  const findCoveredControls = await watchControls(frame);
-  softExpect(await findCoveredControls(), `controls of ${state}`).toEqual([]);
+  softExpect(await findCoveredControls(frame), `controls of ${state}`).toEqual([]);
   softExpect(await findOverlaps(frame), `overlaps of ${state}`).toEqual([]);
   const { width, height } = frame.page().viewportSize() as ViewportSize;
   if (height < 500) return;

@@ -51,13 +51,19 @@ const overlaps = ({ box: a }: Control, { box: b }: Control) =>
   Math.min(a[2], b[2]) - Math.max(a[0], b[0]) > TOLERANCE_PX &&
   Math.min(a[3], b[3]) - Math.max(a[1], b[1]) > TOLERANCE_PX;
 
+const describeCovers = (controls: readonly Control[]): string[] =>
+  controls.flatMap(({ label, cover }) => (cover ? `“${cover}” covers “${label}”` : []));
+
+export const findCoveredControls = async (frame: Locator): Promise<string[]> =>
+  describeCovers(await frame.evaluate(listControls));
+
 /** Returns a function that lists how the frame's controls have moved, vanished or been covered since this call. */
 export async function watchControls(frame: Locator): Promise<() => Promise<string[]>> {
   const start = (await frame.evaluate(listControls)).filter(({ isFollowUp }) => !isFollowUp);
   return async () => {
     const controls = await frame.evaluate(listControls);
     return [
-      ...controls.flatMap(({ label, cover }) => (cover ? `“${cover}” covers “${label}”` : [])),
+      ...describeCovers(controls),
       ...start.flatMap((before) => {
         const now = controls.find(({ key }) => key === before.key);
         const heir = controls.find((other) => other.isFollowUp && overlaps(other, before));
