@@ -7,8 +7,8 @@ export const chart = {
   max: 70,
   series: [
     { outcomes: ['ok'], label: 'served', tone: 'ok' },
-    { outcomes: ['unknown'], label: 'gave up', tone: 'waiting' },
-    { outcomes: ['failed'], label: 'rejected', tone: 'plain' },
+    { outcomes: ['unknown'], label: 'gave up', tone: 'failed' },
+    { outcomes: ['failed'], label: 'rejected', tone: 'failed' },
   ],
   band: { param: 'slowdown', label: 'slow' },
 } as const;

@@ -5,7 +5,7 @@ import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
   const { getTexts } = run;
-  const hasQueue = getTexts('database').some((text) => text.startsWith('oldest'));
+  const hasQueue = getTexts('database').some((text) => text.includes(', oldest'));
   const isBehind = run.params.slowdown !== 1 && run.isIncomplete;
   const isCause = createCauseCheck(run, {
     'the slow database couldn’t keep up': isBehind,

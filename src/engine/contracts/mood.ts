@@ -20,3 +20,20 @@ export function getMood(request: Pick<RequestRecord, 'f' | 'outcome' | 'observat
       return request.f === 'read' ? 'calm' : 'pleased';
   }
 }
+
+/**
+ * Returns the moods of a few people who stand for a crowd, in proportion to how many of it are in each mood.
+ * @param counts In the order of the result. If all are 0, the people are calm.
+ */
+export function getCrowdMoods(size: number, counts: Readonly<Partial<Record<Mood, number>>>): Mood[] {
+  const entries = Object.entries(counts) as [Mood, number][];
+  const total = entries.reduce((sum, [, count]) => sum + count, 0);
+  return Array.from({ length: size }, (_, i) => {
+    let rank = ((i + 0.5) / size) * total;
+    for (const [mood, count] of entries) {
+      if (rank < count) return mood;
+      rank -= count;
+    }
+    return 'calm';
+  });
+}

@@ -1,26 +1,31 @@
 /**
- * The scene of wasted work. Two bars compare how busy the database is with how many users it serves. In its queue, a
- * request turns hollow when its user leaves.
+ * The scene of wasted work. A belt carries the database's queue, and each request's user waits beside it. When the user
+ * leaves, the request stays on the belt, and its answer ends in a bin.
  */
 
-import type { Mark, Mood, QueueMark, Scene, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
+import { getCrowdMoods } from '#/engine/contracts/mood';
+import type { Mark, QueueMark, Scene, SceneRun } from '#/engine/contracts/scene';
 import { getNodeState, getRunParams } from '#/engine/contracts/selectors';
 import type { NodeView, View } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
-import { second } from '#/engine/units';
-import { ANSWER, drawNote, drawText, ERROR, REQUEST } from '../service/load-marks';
+import { ms, second } from '#/engine/units';
+import { ANSWER, drawText, ERROR, REQUEST } from '../service/load-marks';
 import { GOODPUT_WINDOW_US, toPercent } from '../service/traffic-spec';
+import type { ClientState } from './client';
 import { listEndedCalls } from './draw-users';
 import { getCapacity, isAwaited } from './observe';
-import type { Job, TierState } from './tier';
+import type { TierState } from './tier';
 import type { CascadeParams } from './types';
 
-const ABANDONED: Token = { tone: 'waiting', look: 'outline', size: 10 };
-/** The grid of the queue's dots, whose oldest is at the top right. */
-const QUEUE = { left: 118, right: 318, y: 126, pitch: 9.7, rows: 5 };
-const WORKER = [353, 126] as const;
-const BARS = { users: { left: 116, width: 108 }, database: { left: 240, width: 148 } };
-const PEOPLE = ['Alice', 'Bob', 'Nora'];
+const REQUESTS_PER_TILE = 10;
+/** The oldest request is on the right. The belt is as long as the queue may get. */
+const BELT = { right: 340, y: 176, pitch: 30 };
+const ROWS = { labels: 96, users: 122, tiles: 154, footer: 194 };
+/** How long a finished request stays at the end of the belt, which would otherwise flicker. */
+const LINGER_US = 150 * ms;
+const CROWD = ['Alice', 'Bob', 'Nora'];
+/** By their place on the belt. */
+const QUEUED_USERS = ['Ann', 'Ben', 'Kim', 'Leo', 'Cem', 'Ivy', 'Dan', 'Raj', 'Cleo'];
 const node = 'database';
 
 function readDatabase(view: View) {
@@ -43,140 +48,175 @@ function getBusyPercent({ view, now, getRecentEntries }: SceneRun): number {
   return busyUs && Math.round((100 * busyUs) / windowUs);
 }
 
-function drawBar(owner: keyof typeof BARS, text: string, percent: number, tone: SceneTone): Mark[] {
-  const { left, width } = BARS[owner];
-  const [y, height] = [9, 9];
-  const bar = { type: 'token', node: owner, at: [left, y + 16], align: 'start', height } as const;
-  const filled = Math.max(height, (width * percent) / 100);
-  return [
-    drawText(owner, [left + width, y], text, { size: 15, align: 'end', tone }),
-    { ...bar, width },
-    ...(percent > 0 ? [{ ...bar, width: filled, tone, look: 'solid' } as const] : []),
-  ];
-}
-
 /** Draws the users, with the share of the calls that were answered, of those that ended lately. */
 function drawUsers(run: SceneRun): Mark[] {
+  const { at, view } = run;
   const calls = listEndedCalls(run, GOODPUT_WINDOW_US);
   const unserved = calls.filter(({ outcome }) => outcome !== 'ok');
-  const percent = toPercent(calls.length - unserved.length, calls.length);
-  const tone = percent === 100 ? 'ok' : run.mark(unserved, 'waiting' as const);
-  function getMood(index: number): Mood {
-    if (calls.length === 0) return 'calm';
-    return index < Math.round((PEOPLE.length * percent) / 100) ? 'pleased' : 'annoyed';
-  }
+  const served = calls.length - unserved.length;
+  const moods = getCrowdMoods(CROWD.length, { pleased: served, annoyed: unserved.length });
+  const percent = toPercent(served, calls.length);
+  const tone = percent === 100 ? 'ok' : run.mark(unserved, 'failed' as const);
+  const share = calls.length > 0 ? `${percent} % served` : 'no answers';
+  const late = getNodeState<ClientState>(view.nodes[0])?.lateReplies ?? 0;
+  const { userTimeoutUs } = getRunParams<CascadeParams>(view);
   return [
-    ...PEOPLE.map(
+    ...CROWD.map(
       (name, i): Mark => ({
         type: 'person',
         node: 'users',
         name,
-        mood: getMood(i),
-        at: run.at('users', 33 * (i - 1)),
-        size: 42,
+        mood: moods[i] ?? 'calm',
+        at: at('users', 36 * (i - 1)),
+        size: 44,
       }),
     ),
-    drawText('users', run.at('users', 0, -31), 'Users', { size: 15 }),
-    ...drawBar('users', calls.length > 0 ? `${percent} % served` : 'no answers', percent, tone),
+    drawText('users', at('users', 0, -32), `Users wait ${userTimeoutUs / second} s`, { size: 15 }),
+    ...(calls.length > 0 || run.now > second
+      ? [drawText('users', at('users', 0, 36), share, { size: 16, tone })]
+      : []),
+    {
+      type: 'dots',
+      at: at('users', 78, 37),
+      items: Array.from({ length: Math.min(late, 5) }, () => ANSWER),
+      size: 9.5,
+      step: [10, 0],
+      rows: { length: 3, step: [5, -8.5] },
+    },
+    { type: 'glyph', at: at('users', 88, 43), glyph: 'bin', size: 42 },
+    drawText(undefined, at('users', 109, 35), formatCount(late, 'late answer'), {
+      size: 15,
+      align: 'start',
+      isLight: late === 0,
+      tone: late === 0 ? 'plain' : undefined,
+    }),
   ];
 }
 
-/** Draws the queue's frame, and names each kind of dot in it. */
-function drawQueueLabels({ view }: SceneRun): Mark[] {
-  const { queueCapacity, userTimeoutUs } = getRunParams<CascadeParams>(view);
-  const { database, queue } = readDatabase(view);
-  const { left, right, y, pitch, rows } = QUEUE;
-  const waitedUs = database.monotonic - (queue[0]?.arrivedUs ?? database.monotonic);
-  const waiting = queue.filter((job) => isAwaited(view, job)).length;
-  const gone = queue.length - waiting;
-  const width = pitch * Math.ceil(queueCapacity / rows) + 6;
-  const drawLabel = (x: number, dy: number, text: string, tone: SceneTone | undefined) =>
-    drawText(node, [x, y + dy], text, { size: 14, align: 'end', tone });
+function drawDatabase(run: SceneRun): Mark[] {
+  const { view, at } = run;
+  const params = getRunParams<CascadeParams>(view);
+  const { database } = readDatabase(view);
+  const capacity = getCapacity(database, params);
+  const busyPercent = getBusyPercent(run);
+  const labels = [
+    drawText(node, [at(node)[0], ROWS.footer], 'Database', { size: 15 }),
+    drawText(node, [BELT.right - 4, ROWS.footer], `${busyPercent} % busy`, {
+      size: 15,
+      align: 'end',
+      tone: 'stored',
+      alt: `${busyPercent} % busy, can do ${capacity}/s`,
+    }),
+  ];
+  if (params.slowdown === 1 || database.status !== 'running')
+    return [...labels, { type: 'glyph', node, at: at(node, 0, 7), glyph: 'table', size: 34 }];
+  const options = { size: 15, tone: 'fault', isInverse: true } as const;
   return [
-    drawNote(node, [left, y - 38], `queue for ${queueCapacity}`, { align: 'start' }),
-    { type: 'token', node, at: [right, y], align: 'end', width, height: pitch * rows + 6 } as const,
-    queue.length > 0 &&
-      drawLabel(
-        right - 6,
-        -38,
-        `oldest: ${(waitedUs / second).toFixed(1)} s`,
-        waitedUs > userTimeoutUs ? 'waiting' : 'plain',
-      ),
-    queue.length === 0 && drawNote(node, [right, y + 38], 'empty', { align: 'end' }),
-    waiting > 0 &&
-      drawLabel(
-        gone > 0 ? right - 102 : right,
-        38,
-        formatCount(waiting, 'user waits', 'users wait'),
-        REQUEST.tone,
-      ),
-    gone > 0 && drawLabel(right, 38, formatCount(gone, 'has left', 'have left'), ABANDONED.tone),
-  ].filter((mark) => mark !== false);
+    ...labels,
+    { type: 'body', node, tone: 'fault', isSolid: true },
+    drawText(node, at(node, 0, -3), `${params.slowdown}×`, { ...options, alt: `${params.slowdown}× slower` }),
+    drawText(node, at(node, 0, 13), 'slower', { ...options, alt: '' }),
+  ];
+}
+
+/** Draws the belt, and says how old its requests are, and how many of their users have left. */
+function drawQueue({ view }: SceneRun): Mark[] {
+  const { queueCapacity } = getRunParams<CascadeParams>(view);
+  const { database, queue } = readDatabase(view);
+  const waitedUs = database.monotonic - (queue[0]?.arrivedUs ?? database.monotonic);
+  const gone = queue.filter((job) => !isAwaited(view, job)).length;
+  const width = BELT.pitch * (Math.ceil(queueCapacity / REQUESTS_PER_TILE) + 1);
+  const rollerCount = (2 * width) / BELT.pitch;
+  const age = waitedUs >= 100 * ms ? `, oldest ${(waitedUs / second).toFixed(1)} s` : '';
+  return [
+    { type: 'token', node, at: [BELT.right, BELT.y], align: 'end', width, height: 12, look: 'solid' },
+    {
+      type: 'dots',
+      node,
+      at: [BELT.right - BELT.pitch / 4, BELT.y],
+      items: Array.from({ length: rollerCount }, () => ({ look: 'tint' })),
+      size: 6,
+      step: [-BELT.pitch / 2, 0],
+    },
+    // Free places, so that no flag stands where the users and their requests will be.
+    {
+      type: 'dots',
+      node,
+      at: [BELT.right - BELT.pitch / 2, ROWS.tiles],
+      items: [null, null, null, null],
+      size: BELT.pitch,
+      step: [BELT.pitch - width, 0],
+      rows: { length: 2, step: [0, ROWS.users - ROWS.tiles] },
+    },
+    drawText(node, [8, ROWS.footer], `Queue: ${queue.length} of ${queueCapacity}${age}`, {
+      size: 15,
+      align: 'start',
+    }),
+    ...(gone > 0
+      ? [
+          drawText(
+            node,
+            [BELT.right - 4, ROWS.labels],
+            formatCount(gone, 'user has left', 'users have left'),
+            { size: 15, align: 'end', tone: 'failed' },
+          ),
+        ]
+      : []),
+  ];
+}
+
+/** Draws the request that the database works on, and behind it one of every ten in its queue. */
+function drawRequests({ view, getRecentEntries }: SceneRun): QueueMark[] {
+  const { queue, running } = readDatabase(view);
+  const jobs = [...running, ...queue.filter((_, i) => i % REQUESTS_PER_TILE === REQUESTS_PER_TILE / 2 - 1)];
+  const hasJustWorked = () =>
+    getRecentEntries(LINGER_US).some((entry) => entry.node === node && entry.type === 'timer fired');
+  const hasUsers = jobs.length === 0 && hasJustWorked() ? [true] : jobs.map((job) => isAwaited(view, job));
+  const mood = jobs.length > 1 ? 'waiting' : 'calm';
+  return hasUsers.flatMap((hasUser, i): QueueMark[] => {
+    const x = BELT.right - (i + 0.5) * BELT.pitch;
+    const tile = {
+      type: 'token',
+      at: [x, ROWS.tiles],
+      glyph: 'request',
+      size: 16,
+      width: BELT.pitch - 3,
+      height: 28,
+    } as const;
+    const name = QUEUED_USERS[i % QUEUED_USERS.length] as string;
+    return hasUser
+      ? [
+          { type: 'person', at: [x, ROWS.users], name, mood, size: 40 },
+          { ...tile, tone: 'stored', look: 'solid' },
+        ]
+      : [
+          { type: 'glyph', at: [x, ROWS.users + 4], glyph: 'cross', size: 22, tone: 'failed' },
+          { ...tile, tone: 'plain', look: 'tint' },
+        ];
+  });
 }
 
 export const deadlinesScene: Scene = {
-  size: [390, 178],
+  size: [414, 202],
   sampleEvery: 6,
-  streamWidth: 7,
-  maxBend: 20,
+  streamWidth: 5,
+  maxBend: 16,
 
   place: () => ({
-    users: { at: [54, 40], shape: 'none', size: [104, 44] },
-    web: { at: [26, 134], shape: 'box', size: [46, 38] },
-    database: { at: [249, 126], shape: 'box', size: [278, 100] },
+    users: { at: [60, 40], shape: 'none', size: [116, 46] },
+    web: { at: [376, 40], shape: 'box', size: [58, 48] },
+    database: { at: [376, 156], shape: 'database', size: [62, 54] },
   }),
 
-  draw(run) {
-    const { view, at } = run;
-    const params = getRunParams<CascadeParams>(view);
-    const capacity = getCapacity(readDatabase(view).database, params);
-    const busyPercent = getBusyPercent(run);
-    const { left, width } = BARS.database;
-    return [
-      ...drawUsers(run),
-      drawText('web', at('web'), 'Web', { size: 15 }),
-      drawText(node, [left - 10, 66], 'Database', { size: 15, align: 'start' }),
-      drawText(node, [left + width, 66], `can do ${capacity}/s`, {
-        size: 14,
-        align: 'end',
-        tone: capacity < params.callsPerSecond ? 'waiting' : 'plain',
-      }),
-      drawNote(node, [left, 9], 'Database', { align: 'start', alt: '' }),
-      ...drawBar(node, `${busyPercent} % busy`, busyPercent, 'stored'),
-      ...drawQueueLabels(run),
-      drawNote(node, [WORKER[0], WORKER[1] - 38], 'works for', { alt: '' }),
-      { type: 'token', node, at: WORKER, width: 60, height: 54 },
-    ];
-  },
+  draw: (run) => [
+    ...drawUsers(run),
+    { type: 'glyph', node: 'web', at: run.at('web', 0, -8), glyph: 'browser', size: 25 },
+    drawText('web', run.at('web', 0, 13), 'Web', { size: 14 }),
+    ...drawDatabase(run),
+    ...drawQueue(run),
+  ],
 
-  drawQueues({ view }) {
-    const { queue, running } = readDatabase(view);
-    const { right, y, pitch, rows } = QUEUE;
-    const drawWork = (job: Job): QueueMark =>
-      isAwaited(view, job)
-        ? { type: 'glyph', at: WORKER, glyph: 'user', size: 34, tone: REQUEST.tone }
-        : {
-            type: 'token',
-            at: WORKER,
-            text: 'nobody',
-            size: 14,
-            width: 60,
-            height: 54,
-            tone: 'waiting',
-            look: 'tint',
-          };
-    return [
-      {
-        type: 'dots',
-        at: [right - 3 - pitch / 2, y - (pitch * (rows - 1)) / 2],
-        items: queue.map((job) => (isAwaited(view, job) ? REQUEST : ABANDONED)),
-        size: pitch - 1.5,
-        step: [0, pitch],
-        rows: { length: rows, step: [-pitch, 0] },
-      },
-      ...running.map(drawWork),
-    ];
-  },
+  drawQueues: drawRequests,
 
   drawMessage({ kind }) {
     if (kind === 'request') return REQUEST;
