@@ -83,3 +83,12 @@ test('all three faults are in sight, and the lanes above the movable one drag it
   await page.mouse.up();
   await expect(feedback(frame)).toContainText('You broke it');
 });
+
+test('print tells what each safeguard did', async ({ page }) => {
+  await openRound(page, 'raft', 'round-disk');
+  const list = getByPart(page, 'round-list');
+  await expect(list).toBeHidden();
+  await page.emulateMedia({ media: 'print' });
+  await expect(list.getByRole('listitem')).toHaveCount(3);
+  await expect(list).toContainText('found its vote for S2 on its disk');
+});

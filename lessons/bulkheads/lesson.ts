@@ -85,6 +85,32 @@ export const quiz = [
         'Reviews need 30 × 0.5 = 15 workers, and orders 1.5. Twelve can do most of that, and the full queue rejects the rest, orders too.',
     },
   }),
+  ask.transfer('pool-size', 'How many workers will wait?', {
+    question:
+      'This server has 100 shared workers. A worker waits for the whole of each call. The tax service slows down to 2 s per call, and traffic stays the same. How many workers do tax calls then keep busy, on average?',
+    exhibit: exhibit.log('Outgoing calls on a normal day', [
+      'service  calls/s  time per call',
+      'search       200          20 ms',
+      'tax           20          50 ms',
+      'email          5         200 ms',
+    ]),
+    section: 'A wall limits what slow work can take',
+    hints: ['Busy workers = requests per second × seconds per request.'],
+    reason: 'Little’s law tells you how much of a pool one slow dependency will take.',
+    isScale: true,
+    options: [
+      answer('forty', '40').right(
+        '20 calls per second × 2 s = 40 workers. On a normal day, tax calls need only one.',
+      ),
+      answer('forty-five', '45').wrong('That also counts the workers that wait for search and email.'),
+      answer('hundred', '100').wrong(
+        'A slow service takes the whole pool only if rate × time reaches the pool’s size. Here, that takes 5 s per call.',
+      ),
+    ],
+  }),
+];
+
+export const reserve = [
   ask.possibilities('hung-counter', 'A counter as a bulkhead', {
     replaces: ['counter'],
     question:
@@ -113,32 +139,6 @@ export const quiz = [
         'still-missing',
         'The ad service is ready for new calls again. Are the ads still missing?',
       ).yes('The five old calls never reach line 8, so they keep their places, and no new call is sent.'),
-    ],
-  }),
-];
-
-export const reserve = [
-  ask.transfer('pool-size', 'How many workers will wait?', {
-    question:
-      'This server has 100 shared workers. A worker waits for the whole of each call. The tax service slows down to 2 s per call, and traffic stays the same. How many workers do tax calls then keep busy, on average?',
-    exhibit: exhibit.log('Outgoing calls on a normal day', [
-      'service  calls/s  time per call',
-      'search       200          20 ms',
-      'tax           20          50 ms',
-      'email          5         200 ms',
-    ]),
-    section: 'A wall limits what slow work can take',
-    hints: ['Busy workers = requests per second × seconds per request.'],
-    reason: 'Little’s law tells you how much of a pool one slow dependency will take.',
-    isScale: true,
-    options: [
-      answer('forty', '40').right(
-        '20 calls per second × 2 s = 40 workers. On a normal day, tax calls need only one.',
-      ),
-      answer('forty-five', '45').wrong('That also counts the workers that wait for search and email.'),
-      answer('hundred', '100').wrong(
-        'A slow service takes the whole pool only if rate × time reaches the pool’s size. Here, that takes 5 s per call.',
-      ),
     ],
   }),
 ];

@@ -107,6 +107,7 @@ export default defineSandbox({
       round: {
         goal: 'A now accepts old writes. Make the old “on” arrive last.',
         start: ['off reject', 'late write 1 ann>A 10ms'],
+        deadline: { type: 'timer fired', node: 'ann', name: 'timeout of ann/1' },
         prompt: 'Ann waits up to 90 ms for “done”, and then sends “off”. Drag the head of the “on” arrow.',
         timeline: { ...timeline, untilUs: 620 * ms },
         misses: [
@@ -180,7 +181,7 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'Ann sent both writes to A, which knew its own v1 and gave “off” v2. B only copies, so a late update does no harm.',
+              'Ann sent both writes to A, which knew its own v1 and gave “off” v2. The price: if A is down, nobody can write.',
               usesOnlyA,
               givesVersion(2),
               hasLamps('off', 'off'),

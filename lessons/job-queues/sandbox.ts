@@ -138,8 +138,9 @@ export default defineSandbox({
       round: {
         goal: 'Heartbeats are on, but the printer checks no key. Print two books.',
         start: ['off key', 'late delete 1 A>queue 400ms'],
+        deadline: { type: 'timer fired', node: 'queue', name: 'visibility' },
         prompt:
-          'A’s last heartbeat hides the job until 8 s. Drag the head of the “delete” arrow past that time.',
+          'A’s last heartbeat hides the job for 3 s more. Drag the head of the “delete” arrow past the timeout.',
         timeline: {
           ...timeline,
           untilUs: 15 * second,

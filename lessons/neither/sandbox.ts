@@ -53,6 +53,7 @@ export default defineSandbox({
       round: {
         goal: 'The browser waits only 200 ms. Make it give up.',
         start: ['off patience', 'late receipt 1 payment>browser 20ms'],
+        deadline: { type: 'timer fired', node: 'browser', name: 'timeout of browser/1' },
         prompt: 'The receipt is a little late. Drag the purple ring at the head of its arrow to the right.',
         harm: [hasGivenUp],
         // The axis ends before the longer timeout does.

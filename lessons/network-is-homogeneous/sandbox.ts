@@ -90,11 +90,12 @@ export default defineSandbox({
       round: {
         goal: 'The timeouts are measured, but have no extra margin. Cause a false alarm.',
         start: ['off margin', 'late confirmation 2 kitchen>ferry 100ms'],
+        deadline: { type: 'timer fired', node: 'ferry', name: 'wait for order 2' },
         prompt: 'Sam’s second “OK” to the ferry is a little late. Drag the head of its arrow to the right.',
         timeline: createTimeline(LANES, [1, 2], 2400 * ms),
         misses: [
           say(
-            'The ferry measured 300 ms, so it waits 900 ms. This “OK” took only {slowestMs} ms. Drag it beyond 2.1 s.',
+            'The ferry measured 300 ms, so it waits 900 ms. This “OK” took only {slowestMs} ms. Drag it past the timeout.',
             not(hasTimeout),
           ),
         ],

@@ -103,11 +103,11 @@ export default defineSandbox({
       attack: ['off ids', 'late confirmation 1 kitchen>app 120ms'],
       round: {
         goal: 'Sam now ignores the IDs. Make him bake an extra pizza.',
-        start: ['off ids', 'late confirmation 1 kitchen>app 10ms'],
+        start: ['off ids', 'late confirmation 1 kitchen>app 1ms'],
+        deadline: { type: 'timer fired', node: 'app', name: 'wait for order 1' },
         prompt: 'Sam’s “OK” for #1 is a little late. Drag the head of its arrow to the right.',
         timeline: {
           ...timeline,
-          untilUs: 400 * ms,
           arrows: [
             { on: { type: 'sent', kind: 'confirmation', message: 1 }, label: 'OK', isDeciding: true },
             ...timeline.arrows,

@@ -8,11 +8,9 @@ export const claims = [
   }),
 ];
 
-const expectPizzas = (expected: number) => numbers({ pizzas: expected });
-
 export const quiz = [
-  ask.possibilities('unchecked-certificate', 'TLS without the certificate check', {
-    replaces: ['no-certificate-check'],
+  ask.possibilities('unchecked-token', 'TLS without the certificate check', {
+    replaces: ['no-certificate-check', 'unchecked-certificate'],
     question:
       'A service calls its billing server with these settings. An attacker controls a router between the two, and has stolen no keys.',
     section: 'Use TLS, and leave its checks on',
@@ -34,8 +32,8 @@ export const quiz = [
       possibility('passive', 'Can the attacker learn the token by only recording the traffic?').no(
         'The connection is still encrypted, and a recording doesn’t reveal its key.',
       ),
-      possibility('change', 'Can the attacker change an amount without causing an error?').yes(
-        'The client accepts the attacker’s key. As a man in the middle, the attacker opens the request, changes it, and encrypts it again for the server.',
+      possibility('later', 'After losing the router, could the attacker still call billing as this service?').yes(
+        'The client accepts any key, so a man in the middle can read the token. A stolen token works from anywhere, until it is revoked.',
       ),
     ],
   }),
@@ -65,46 +63,25 @@ export const quiz = [
       ),
     ],
   }),
-  ask.predict('readable-order', 'Hiding an order or protecting it', variants.bitFlippedWithOnlyMac, {
+  ask.predict('mac-only', 'Hiding an order or protecting it', variants.withAttack('read', 'mac'), {
+    replaces: ['readable-order'],
     question:
-      'Nora’s order has a MAC (a checksum made with a secret key), but isn’t encrypted. Your router has no key. It flips the bit that turns “1 pizza” into “9”. Nora doesn’t retry. What does Sam bake?',
+      'Nora’s order has a MAC (a checksum made with a secret key), but isn’t encrypted. Your router has no key. It looks for her card number, and passes the order on unchanged. What happens?',
     section: 'You need both a MAC and a certificate',
-    hints: ['Does anything in the message let Sam detect a change? Does anything let him undo it?'],
-    reason:
-      'Encryption hides a message, and a MAC reveals changes. Neither does the other’s job, and neither repairs a message.',
+    hints: ['Does a MAC change the text of a message? Does reading a message change it?'],
+    reason: 'Encryption hides a message, and a MAC reveals changes. Neither does the other’s job.',
     pauseBefore: { type: 'delivered', kind: 'order', to: 'router' },
-    isScale: true,
     options: [
-      option('nothing', 'No pizza', expectPizzas(0)).because(
-        'You could read Nora’s card number, but had no key to compute a new MAC. Sam rejected the changed order.',
+      option('hidden', 'You get no number, and Sam bakes.', numbers({ cards: 0, pizzas: 1 }))
+        .because('A MAC is only added to the order. The text beside it stays readable.')
+        .rightIf('the order is encrypted too', variants.withAttack('read', 'encrypt', 'mac')),
+      option('unnoticed', 'You get the number, and Sam bakes.', numbers({ cards: 1, pizzas: 1 })).because(
+        'The MAC hides nothing. You changed no bit, so it still matched, and Sam noticed nothing.',
       ),
-      option('one', 'One pizza', expectPizzas(1))
-        .because(
-          'The MAC shows Sam that the order was changed. It can’t tell him what Nora wrote, so he rejected the order.',
-        )
-        .rightIf('your router only reads the order', variants.withAttack('read', 'mac')),
-      option('nine', 'Nine pizzas', expectPizzas(9))
-        .because(
-          'It’s the MAC that reveals changes, whether or not you can read the order. Without the key, you couldn’t make it match.',
-        )
-        .rightIf('the order has no MAC', variants.withAttack('flip')),
+      option('noticed', 'You get the number, but Sam refuses.', numbers({ cards: 1, pizzas: 0 }))
+        .because('Reading leaves no trace in a message. Sam rejects an order only if it was changed.')
+        .rightIf('your router also flips a bit', variants.bitFlippedWithOnlyMac),
     ],
-    twin: {
-      difference: 'Nora orders twice, and you change the second order',
-      variant: variants.extraPizzaFlipped,
-      changes: ['attack', 'workload'],
-      question:
-        'Nora orders 3 pizzas, and then 1 more. Both orders are readable and have a MAC. You have no key, and turn the second order’s “1” into “9”. Nora doesn’t retry. What does Sam bake in all?',
-      isScale: true,
-      options: [
-        option('three', '3 pizzas', expectPizzas(3)),
-        option('four', '4 pizzas', expectPizzas(4)),
-        option('twelve', '12 pizzas', expectPizzas(12)),
-      ],
-      key: 'three',
-      because:
-        'You could read Nora’s card number, but had no key, so the second MAC didn’t match. Sam couldn’t restore that order, and rejected it.',
-    },
   }),
 ];
 

@@ -44,7 +44,6 @@ export default defineSandbox({
       id: 'mac',
       label: 'Check the order’s MAC',
       off: { knobs: { mac: false } },
-      // Not the opening's bit, which the quiz asks about.
       attack: ['off mac', 'slider 6'],
       round: {
         goal: 'The order is still encrypted, but it has no MAC.',

@@ -41,12 +41,3 @@ export const secondOrderFlipped = (...protections: readonly Protection[]): Varia
     { id: 'second-order', at: 600 * ms, node: 'phone', op: { f: 'order', value: 1 } },
   ],
 });
-
-/** Two readable orders with a MAC. The router changes only the second. */
-export const extraPizzaFlipped: Variant = {
-  ...withAttack('each in turn', 'mac'),
-  workload: [
-    { id: 'first-order', at: 10 * ms, node: 'phone', op: { f: 'order', value: 3 } },
-    { id: 'second-order', at: 600 * ms, node: 'phone', op: { f: 'order', value: 1 } },
-  ],
-};

@@ -89,11 +89,12 @@ export default defineSandbox({
       round: {
         goal: 'Your phone keeps trying, but the server ignores keys. Get two posts.',
         start: ['off keys', 'late confirmation 1 server>phone 200ms'],
+        deadline: { type: 'timer fired', node: 'phone', name: 'wait for order 1' },
         prompt:
           'The server’s answer, “I have it”, is a little late. Drag the head of its arrow to the right.',
         misses: [
           say(
-            'The answer came within 1 s, so your phone sent no second try. Drag the answer beyond 1.1 s.',
+            'The answer came within 1 s, so your phone sent no second try. Drag the answer past the timeout.',
             isSent,
             not(run.has(retry)),
           ),

@@ -107,6 +107,7 @@ export default defineSandbox({
       round: {
         goal: 'The warehouse ships a lamp for every message. Get Ben a second lamp.',
         start: ['off ignore', 'late shipped 2 warehouse>shop 20ms'],
+        deadline: { type: 'timer fired', node: 'shop', name: 'resend customers 2' },
         prompt: 'The “confirmed” for Ben’s lamp is a little late. Drag the head of its arrow to the right.',
         timeline: {
           ...overview,

@@ -94,33 +94,33 @@ export const quiz = [
       ),
     ],
   }),
-  ask.transfer('local-reads', 'Reading from the leader’s memory', {
-    question: 'Reads must return the latest committed write. Can this Raft server return a stale value?',
-    exhibit: exhibit.code('read.ts', [
-      'function read(key) {',
-      "  if (this.role === 'leader') {",
-      '    // all entries that this server knows',
-      '    // to be committed are applied',
-      '    return this.state.get(key);',
-      '  }',
-      '  throw new NotLeaderError();',
-      '}',
+  ask.transfer('early-answer', 'Reviewing a commit rule', {
+    replaces: ['commit-rule'],
+    question:
+      'To answer sooner, the leader of five Raft servers runs this code. Elections follow the usual rules. Can a “saved” write be lost if only the leader crashes?',
+    exhibit: exhibit.code('write.ts', [
+      'await log.appendToDisk(entry);',
+      'const copies = followers.map(',
+      '  (server) => server.store(entry));',
+      '// waits for the first follower',
+      'await Promise.any(copies);',
+      "reply('saved');",
     ]),
-    section: 'A read needs a majority too',
-    hints: ['How does a leader find out that it has been replaced?'],
-    reason: 'Before it answers a read, a leader must check with a majority that it still leads.',
+    section: 'A voter refuses an older log',
+    hints: ['How many servers may lack the entry when the leader replies? How many votes win?'],
+    reason: 'Voters can protect a write only if every majority includes a server that has it.',
     options: [
-      answer('deposed', 'Yes, if it is cut off from the majority.').right(
-        'The others can elect a new leader and commit writes. Until this server notices, its role still says “leader”.',
+      answer('outvoted', 'Yes: a server without it can win.').right(
+        'Three servers may lack the write. They can elect one of themselves, which then erases it.',
       ),
-      answer('follower', 'Yes, if one follower’s log is behind.').wrong(
-        'The read doesn’t use a follower’s state. A slow follower doesn’t make the leader’s state old.',
+      answer('all', 'Yes: it is safe only on all five disks.').wrong(
+        'Raft never needs all five. If it did, one crashed follower would stop all writes.',
       ),
-      answer('one-leader', 'No, a term has at most one leader.').wrong(
-        'That is true for each term. It doesn’t say that this server’s term is the latest.',
+      answer('longest', 'No: the longest log wins the election.').wrong(
+        'No server sees all the logs. Each voter compares only the candidate’s log with its own.',
       ),
-      answer('has-all', 'No, a leader has all committed entries.').wrong(
-        'It has all entries that were committed when it was elected. It doesn’t have those of a later leader.',
+      answer('merged', 'No: the new leader fetches the copy.').wrong(
+        'Entries travel only from a leader to its followers, never the other way.',
       ),
     ],
   }),
@@ -163,33 +163,33 @@ export const reserve = [
       ),
     ],
   }),
-  ask.transfer('early-answer', 'Reviewing a commit rule', {
-    replaces: ['commit-rule'],
-    question:
-      'To answer sooner, the leader of five Raft servers runs this code. Elections follow the usual rules. Can a “saved” write be lost if only the leader crashes?',
-    exhibit: exhibit.code('write.ts', [
-      'await log.appendToDisk(entry);',
-      'const copies = followers.map(',
-      '  (server) => server.store(entry));',
-      '// waits for the first follower',
-      'await Promise.any(copies);',
-      "reply('saved');",
+  ask.transfer('local-reads', 'Reading from the leader’s memory', {
+    question: 'Reads must return the latest committed write. Can this Raft server return a stale value?',
+    exhibit: exhibit.code('read.ts', [
+      'function read(key) {',
+      "  if (this.role === 'leader') {",
+      '    // all entries that this server knows',
+      '    // to be committed are applied',
+      '    return this.state.get(key);',
+      '  }',
+      '  throw new NotLeaderError();',
+      '}',
     ]),
-    section: 'A voter refuses an older log',
-    hints: ['How many servers may lack the entry when the leader replies? How many votes win?'],
-    reason: 'Voters can protect a write only if every majority includes a server that has it.',
+    section: 'A read needs a majority too',
+    hints: ['How does a leader find out that it has been replaced?'],
+    reason: 'Before it answers a read, a leader must check with a majority that it still leads.',
     options: [
-      answer('outvoted', 'Yes: a server without it can win.').right(
-        'Three servers may lack the write. They can elect one of themselves, which then erases it.',
+      answer('deposed', 'Yes, if it is cut off from the majority.').right(
+        'The others can elect a new leader and commit writes. Until this server notices, its role still says “leader”.',
       ),
-      answer('all', 'Yes: it is safe only on all five disks.').wrong(
-        'Raft never needs all five. If it did, one crashed follower would stop all writes.',
+      answer('follower', 'Yes, if one follower’s log is behind.').wrong(
+        'The read doesn’t use a follower’s state. A slow follower doesn’t make the leader’s state old.',
       ),
-      answer('longest', 'No: the longest log wins the election.').wrong(
-        'No server sees all the logs. Each voter compares only the candidate’s log with its own.',
+      answer('one-leader', 'No, a term has at most one leader.').wrong(
+        'That is true for each term. It doesn’t say that this server’s term is the latest.',
       ),
-      answer('merged', 'No: the new leader fetches the copy.').wrong(
-        'Entries travel only from a leader to its followers, never the other way.',
+      answer('has-all', 'No, a leader has all committed entries.').wrong(
+        'It has all entries that were committed when it was elected. It doesn’t have those of a later leader.',
       ),
     ],
   }),

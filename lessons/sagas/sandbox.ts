@@ -90,6 +90,7 @@ export default defineSandbox({
       round: {
         goal: 'The hotel now forgets an early “cancel”. Leave Nora with only a room.',
         start: ['off tombstones', 'late transaction 1 site>hotel 200ms'],
+        deadline: { type: 'timer fired', node: 'site', name: 'wait for site/1' },
         prompt: 'The site’s “book” to the hotel is a little late. Drag the head of its arrow to the right.',
         timeline: { ...timeline, untilUs: 2000 * ms },
         misses: [

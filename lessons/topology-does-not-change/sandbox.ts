@@ -43,12 +43,11 @@ export default defineSandbox({
       id: 'drain',
       label: 'Drain Elm St for 7 s',
       off: { knobs: { 'grace-period': 0 } },
-      attack: ['off drain', 'late address 1 book>nora 800ms'],
+      attack: ['off drain', 'delay book nora 500ms from 0ms to 2000ms'],
       round: {
         goal: 'Elm St closes as soon as Sam moves. Get an order to the hairdresser.',
-        start: ['off drain', 'late address 1 book>nora 50ms'],
-        prompt:
-          'Nora keeps the book’s answer for 2 s after it arrives. Drag the head of its arrow to the right.',
+        start: ['off drain', 'delay book nora 20ms from 0ms to 2000ms'],
+        prompt: 'Nora keeps the book’s answer for 2 s after it arrives. Delay that answer with the slider.',
         timeline: {
           ...liveMove.timeline,
           // Long enough to show the end of the drain.
@@ -67,10 +66,6 @@ export default defineSandbox({
             'Nora’s “Elm St” expired before her 2nd order, so she asked again. Can it last until that order?',
             hasAllPizzas,
           ),
-          say(
-            'Too late: the phone had given up its first order, and sent the second to Oak St. Make the answer earlier.',
-            run.has({ type: 'sent', kind: 'order', to: 'old' }, 0),
-          ),
         ],
         breaks: [
           {
@@ -79,13 +74,6 @@ export default defineSandbox({
               ...usesStaleCopy,
             ),
             keyMoment: keepsOldAddress,
-          },
-          {
-            ...say(
-              'The answer still said “Elm St”, but Sam had moved while it travelled. The phone couldn’t know that.',
-              run.inOrder(samMoves, { type: 'delivered', kind: 'address', contains: 'old' }),
-            ),
-            keyMoment: arrivesTooLate,
           },
         ],
         cures: [

@@ -99,12 +99,13 @@ export default defineSandbox({
       round: {
         goal: 'Participants give up after 2 s, and never ask. Leave Nora with half a trip.',
         start: ['off wait', 'off ask', 'late commit 1 site>airline 300ms'],
+        deadline: { type: 'timer fired', node: 'airline', name: 'give-up' },
         prompt:
           'The site’s “commit” to the airline is a little late. Drag the head of its arrow to the right.',
         timeline: { ...timeline, untilUs: 3200 * ms },
         misses: [
           say(
-            'The airline gives up 2 s after its vote, and “commit” came sooner. Drag “commit” beyond 2.3 s.',
+            'The airline gives up 2 s after its vote, and “commit” came sooner. Drag “commit” past the timeout.',
             hasRoom,
             hasSeat,
           ),

@@ -59,15 +59,16 @@ export const quiz = [
         'Nora and Ben get different clock readings. But A’s clock reaches Emil’s ID 300 ms after B’s did, and that write replaces his order.',
     },
   }),
-  ask.transfer('machine-ids', 'Machine IDs for sixty instances', {
+  ask.transfer('random-machine-ids', 'Machine IDs for sixty instances', {
+    replaces: ['machine-ids'],
     question:
-      'This service generates Snowflake IDs from the time, a machine ID and a counter. Its database reports duplicate keys every day. No clock is ever set back. Which change ends the duplicates?',
+      'This service generates Snowflake IDs from the time, a machine ID and a counter. Its database often reports duplicate keys. No clock is ever set back. Which change ends the duplicates?',
     exhibit: exhibit.config('ticket-service.yaml', [
       'instances: 60',
       'env:',
       '  ID_GENERATOR: snowflake',
-      '  # from 0 to 1023',
-      '  MACHINE_ID: 7',
+      '  # from 0 to 1023, at each start',
+      '  MACHINE_ID: random',
     ]),
     section: 'Give each machine its own range of IDs',
     hints: ['Sixty instances form 1,770 pairs. For each change, can any pair still share a machine ID?'],
@@ -77,8 +78,8 @@ export const quiz = [
       answer('assigned', 'Assign machine IDs that were never used.').right(
         'Then no two instances can generate the same ID. A machine ID that is only free again isn’t enough: on a slower clock, it repeats its earlier IDs.',
       ),
-      answer('random', 'Pick a random machine ID at each start.').wrong(
-        'Random machine IDs run into the birthday problem. With 60 instances and 1,024 values, the chance that two pick the same value is over 80 %.',
+      answer('secure', 'Use a better random number generator.').wrong(
+        'Even perfect chance has the birthday problem. With 60 instances and 1,024 values, the chance that two pick the same value is over 80 %.',
       ),
       answer('hash', 'Use a hash of the host name, modulo 1,024.').wrong(
         'The host names differ, but their hashes act like random numbers. Most likely, two of the 60 get the same value.',

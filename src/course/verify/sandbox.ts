@@ -7,7 +7,7 @@ import { listSwitchSettings } from '../puzzles/list-tries';
 import { judgeTry } from '../puzzles/live';
 import type { LiveMove } from '../puzzles/live-moves';
 import { loadSandboxModule } from '../puzzles/load-module';
-import { getRoundResult, isWithinRound, loadRound, setSwitch } from '../puzzles/rounds';
+import { findDeadline, getRoundResult, isWithinRound, loadRound, setSwitch } from '../puzzles/rounds';
 import { getSandboxResult, type LoadedSandbox, listPromises, withstands } from '../puzzles/sandbox';
 import type { Puzzle } from '../schema/puzzle';
 import { type Safeguard, type SandboxPromise, sandboxSchema } from '../schema/sandbox';
@@ -62,6 +62,9 @@ function validateRound(loaded: LoadedSandbox, safeguard: Safeguard): readonly st
       `The round of “${label}” must start harmlessly, with it off.`,
     !isWithinRound(loadedRound, loadedRound.attack) &&
       `The start and the attack of “${label}” must turn off the same switches.`,
+    round.deadline &&
+      !system.timeline?.lanes[findDeadline(loadedRound)?.node ?? ''] &&
+      `The deadline of “${label}” must pass in its attack, at a node that has a lane.`,
     // Each late message's head can be dragged.
     handle &&
       lateCount !== (handle.type === 'late' ? 1 : 0) &&

@@ -50,7 +50,8 @@ export interface LaneObstacles {
   readonly crosses: readonly Point[];
   /** Arrows' heads, crosses and rings. */
   readonly ends: readonly Point[];
-  readonly cuts: readonly Box[];
+  /** Cuts, and the rings around handles. */
+  readonly keptClear: readonly Box[];
   /** Bars and outages. */
   readonly periods: readonly Box[];
 }
@@ -340,7 +341,7 @@ function getLead(box: Box, { kind, owners }: LaneLabel): number {
 
 /** Returns what a place costs, or infinity if it breaks a rule or costs at least `max`. */
 function getCost(place: LabelPlace, label: LaneLabel, obstacles: LaneObstacles, max: number): number {
-  const { bounds, marks, ends, cuts } = obstacles;
+  const { bounds, marks, ends, keptClear } = obstacles;
   const { at, size, leader } = place;
   const isInBar = label.kind === 'bar' && !leader && at[1] === label.owners[0]?.[0][1];
   let cost = COSTS.ahead * getLead(place, label) + (label.kind === 'bar' && !isInBar ? COSTS.outsideBar : 0);
@@ -348,7 +349,7 @@ function getCost(place: LabelPlace, label: LaneLabel, obstacles: LaneObstacles, 
   const coversPoint = (point: Point) =>
     Math.abs(point[0] - at[0]) < size[0] / 2 + POINT_RADIUS &&
     Math.abs(point[1] - at[1]) < size[1] / 2 + POINT_RADIUS;
-  if (marks.some(coversPoint) || ends.some(coversPoint) || cuts.some((cut) => overlaps(place, cut)))
+  if (marks.some(coversPoint) || ends.some(coversPoint) || keptClear.some((box) => overlaps(place, box)))
     return Infinity;
   if (getOverlap(place, bounds) < size[0] * size[1] - 0.01) return Infinity;
   cost += getGroundCost(place, obstacles, isInBar);
