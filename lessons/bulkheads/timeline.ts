@@ -7,7 +7,7 @@ export const chart = {
   max: 45,
   series: [
     { outcomes: ['ok'], node: 'customers', label: 'served', tone: 'ok' },
-    { outcomes: ['failed', 'unknown'], node: 'customers', label: 'failed', tone: 'waiting' },
+    { outcomes: ['failed', 'unknown'], node: 'customers', label: 'failed', tone: 'failed' },
   ],
   band: { param: 'heavyFactor', label: 'slow reviews' },
 } as const;
@@ -18,8 +18,8 @@ export const failuresChart = {
   stepUs: second,
   max: 15,
   series: [
-    { outcomes: ['failed', 'unknown'], node: 'customers', label: 'orders', tone: 'waiting' },
-    { outcomes: ['failed', 'unknown'], node: 'readers', label: 'reviews', tone: 'stored' },
+    { outcomes: ['failed', 'unknown'], node: 'customers', label: 'orders', tone: 'failed' },
+    { outcomes: ['failed', 'unknown'], node: 'readers', label: 'reviews', tone: 'failed' },
   ],
 } as const;
 
@@ -30,7 +30,7 @@ export const requestsChart = {
   max: 80,
   series: [
     { outcomes: ['ok'], label: 'served', tone: 'ok' },
-    { outcomes: ['failed', 'unknown'], node: 'readers', label: 'no reviews', tone: 'stored' },
-    { outcomes: ['failed', 'unknown'], node: 'customers', label: 'no pizza', tone: 'waiting' },
+    { outcomes: ['failed', 'unknown'], node: 'customers', label: 'no pizza', tone: 'failed' },
+    { outcomes: ['failed', 'unknown'], node: 'readers', label: 'no reviews', tone: 'failed' },
   ],
 } as const;

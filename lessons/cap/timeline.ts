@@ -26,8 +26,8 @@ export default defineTimeline({
   ]),
   marks: [
     { on: { ...cash, nth: 2 }, label: 'gets $60 too', tone: 'harm', when: [run.counts('paid', 120)] },
-    { on: { type: 'completed', observation: 'error' }, label: 'error', tone: 'waiting' },
-    { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'waiting' },
+    { on: { type: 'completed', observation: 'error' }, label: 'error', tone: 'failed' },
+    { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'failed' },
     { on: cash, label: 'gets $60', tone: 'ok' },
     { on: { ...cash, contains: false }, label: '“only $40 left”' },
   ],

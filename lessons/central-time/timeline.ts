@@ -32,6 +32,6 @@ export default defineTimeline({
       tone: 'harm',
       when: [isLost],
     },
-    { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'waiting' },
+    { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'failed' },
   ],
 });

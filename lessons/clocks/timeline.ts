@@ -41,6 +41,6 @@ export default defineTimeline({
       { on: stamps(value), label: `${value} {l:ms}` },
     ]),
     { on: { type: 'sent', kind: 'rejected' }, label: 'rejects it', tone: 'waiting' },
-    { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'waiting' },
+    { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'failed' },
   ],
 });

@@ -20,7 +20,7 @@ export const liveShop = {
     series: [
       { label: 'paid', tone: 'stored', effect: 'charges' },
       { label: 'shipped', tone: 'ok', effect: 'parcels' },
-      { label: 'errors', tone: 'waiting', outcomes: ['failed'] },
+      { label: 'errors', tone: 'failed', outcomes: ['failed'] },
     ],
   },
   slider: 'lost',

@@ -40,7 +40,7 @@ export default defineTimeline({
     { on: samAdds, label: 'wants ham', when: [hasLeader] },
     { on: samAdds, label: 'adds ham' },
     { on: { type: 'delivered', kind: 'forward' }, label: 'adds ham' },
-    { on: { type: 'sent', kind: 'rejection' }, label: 'error', tone: 'waiting' },
+    { on: { type: 'sent', kind: 'rejection' }, label: 'error', tone: 'failed' },
     { on: kimStoresOnlyHam, label: 'cheese lost', tone: 'harm', when: losesCheese },
     { on: samStoresOnlyCheese, label: 'ham lost', tone: 'harm', when: losesHam },
     {

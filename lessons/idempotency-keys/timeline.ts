@@ -21,7 +21,7 @@ const timeline = defineTimeline({
     { on: { type: 'invoked', nth: 1 }, label: 'pays' },
     { on: { type: 'invoked' }, label: '2nd press', tone: 'waiting' },
     { on: { type: 'sent', kind: 'order', contains: 1, message: 2 }, label: 'retry' },
-    { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'waiting' },
+    { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'failed' },
     { on: { type: 'completed', outcome: 'ok' }, label: 'has a receipt', tone: 'ok' },
     { on: { ...charge, nth: 1 }, label: 'charges $10', tone: 'stored' },
     { on: charge, label: 'charges again', tone: 'harm', when: [paysTooMuch] },

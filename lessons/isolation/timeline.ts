@@ -21,7 +21,7 @@ const counts = [
   { on: commits, label: 'counts {value}', tone: 'ok' },
 ] as const;
 const failures = [
-  { on: { type: 'delivered', kind: 'error' }, label: 'aborted', tone: 'waiting' },
+  { on: { type: 'delivered', kind: 'error' }, label: 'aborted', tone: 'failed' },
   { on: { type: 'timer fired', name: 'timeout' }, label: 'times out', tone: 'waiting' },
   { on: { type: 'timer fired', node: 'database' }, label: 'rolls back', tone: 'waiting' },
 ] as const;

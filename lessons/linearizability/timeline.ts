@@ -35,7 +35,7 @@ export default defineTimeline({
     { on: bobGets(0), label: 'gets 0: stale', tone: 'harm', when: [isBroken] },
     { on: bobGets(0), label: 'gets 0: allowed', tone: 'ok' },
     { on: bobGets(1), label: 'gets 1', tone: 'ok' },
-    { on: { type: 'completed', observation: 'error' }, label: 'error', tone: 'waiting' },
-    { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'waiting' },
+    { on: { type: 'completed', observation: 'error' }, label: 'error', tone: 'failed' },
+    { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'failed' },
   ],
 });

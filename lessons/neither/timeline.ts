@@ -18,7 +18,7 @@ export default defineTimeline({
     { on: { ...charge, nth: 2 }, label: 'charges $10 again', tone: 'harm', when: [paysTwice] },
     { on: charge, label: 'charges $10', tone: 'stored' },
     { on: retry, label: 'asks again' },
-    { on: givingUp, label: 'gives up', tone: 'waiting' },
+    { on: givingUp, label: 'gives up', tone: 'failed' },
     { on: { type: 'completed', observation: 'value' }, label: 'gets the receipt', tone: 'ok' },
     { on: { type: 'late' }, label: 'ignores it' },
   ],

@@ -24,7 +24,7 @@ export const createTimeline = (lanes: Record<string, string>, orders: readonly n
       tone: 'plain',
     })),
     marks: [
-      ...orders.map((order) => ({ on: timeoutOf(order), label: '“Order failed”', tone: 'waiting' }) as const),
+      ...orders.map((order) => ({ on: timeoutOf(order), label: '“Order failed”', tone: 'failed' }) as const),
       { on: { type: 'persisted', key: 'ledger' }, label: 'bakes', tone: 'stored' },
     ],
   });

@@ -27,7 +27,7 @@ export default defineTimeline({
       tone: 'ok',
       when: [skipsRepeats],
     },
-    { on: timeout(number), label: 'gives up', tone: 'waiting', when: [sendsOnce] },
+    { on: timeout(number), label: 'gives up', tone: 'failed', when: [sendsOnce] },
     { on: { ...timeout(number), nth: 1 }, label: 'repeats', tone: 'waiting' },
   ]),
 });

@@ -32,7 +32,10 @@ export const quiz = [
       possibility('passive', 'Can the attacker learn the token by only recording the traffic?').no(
         'The connection is still encrypted, and a recording doesn’t reveal its key.',
       ),
-      possibility('later', 'After losing the router, could the attacker still call billing as this service?').yes(
+      possibility(
+        'later',
+        'After losing the router, could the attacker still call billing as this service?',
+      ).yes(
         'The client accepts any key, so a man in the middle can read the token. A stolen token works from anywhere, until it is revoked.',
       ),
     ],

@@ -36,7 +36,7 @@ export default defineTimeline({
     { on: baked, label: 'bakes {amount}', tone: 'harm', when: [isForged] },
     { on: baked, label: 'bakes 1', tone: 'ok' },
     { on: orderArrives, label: 'rejects it', tone: 'waiting', when: [bakesNothing] },
-    { on: { type: 'completed', observation: 'error' }, label: '“not Sam’s key”', tone: 'waiting' },
-    { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'waiting' },
+    { on: { type: 'completed', observation: 'error' }, label: '“not Sam’s key”', tone: 'failed' },
+    { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'failed' },
   ],
 });

@@ -15,8 +15,8 @@ export default defineTimeline({
   ],
   bars: [
     { from: { type: 'invoked', node: 'phone' }, until, label: '“sending”', tone: 'waiting' },
-    { from: ends('timeout'), until, label: '“not sent”', tone: 'plain' },
-    { from: ends('error'), until, label: '“refused”', tone: 'plain' },
+    { from: ends('timeout'), until, label: '“not sent”', tone: 'failed' },
+    { from: ends('error'), until, label: '“refused”', tone: 'failed' },
     { from: ends('value'), until, label: '“sent”', tone: 'ok' },
     { from: { type: 'late' }, until, label: '“sent”', tone: 'ok' },
     { from: posted, until: [], label: 'friends see it', tone: 'stored' },
@@ -24,7 +24,7 @@ export default defineTimeline({
   marks: [
     { on: { ...posted, nth: 1 }, label: 'posts it', tone: 'stored' },
     { on: posted, label: 'posts it again', tone: 'harm', when: [run.violates('shown at most once')] },
-    { on: ends('timeout'), label: 'gives up', tone: 'waiting' },
+    { on: ends('timeout'), label: 'gives up', tone: 'failed' },
     { on: { type: 'timer fired', node: 'phone' }, label: 'retries', when: [run.has(ends('timeout'), 0)] },
     { on: { type: 'persisted', key: 'moved at' }, label: 'comments close' },
   ],

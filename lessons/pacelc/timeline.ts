@@ -23,8 +23,8 @@ export default defineTimeline({
     ),
   ],
   marks: [
-    { on: { type: 'dropped', from: 'leo' }, label: 'Leo’s request is lost', tone: 'waiting' },
-    { on: { type: 'dropped', to: 'leo' }, label: 'Leo’s answer is lost', tone: 'waiting' },
+    { on: { type: 'dropped', from: 'leo' }, label: 'Leo’s request is lost', tone: 'fault' },
+    { on: { type: 'dropped', to: 'leo' }, label: 'Leo’s answer is lost', tone: 'fault' },
     { on: { type: 'completed', node: 'leo', outcome: 'ok' }, label: 'Leo: “saved”', tone: 'ok' },
     ...READERS.flatMap(
       ([node, name]) =>

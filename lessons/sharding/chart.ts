@@ -7,7 +7,7 @@ export default {
   max: 120,
   series: [
     { label: 'saved', tone: 'ok', outcomes: ['ok'] },
-    { label: 'rejected', tone: 'waiting', outcomes: ['failed'] },
-    { label: 'no answer', tone: 'plain', outcomes: ['unknown'] },
+    { label: 'rejected', tone: 'failed', outcomes: ['failed'] },
+    { label: 'no answer', tone: 'failed', outcomes: ['unknown'] },
   ],
 } as const;

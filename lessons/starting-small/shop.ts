@@ -19,7 +19,7 @@ export const liveShop = {
     max: 12,
     series: [
       { label: 'thanks', tone: 'ok', outcomes: ['ok'] },
-      { label: 'errors', tone: 'waiting', outcomes: ['failed'] },
+      { label: 'errors', tone: 'failed', outcomes: ['failed'] },
     ],
     line: { label: 'waiting' },
   },

@@ -47,7 +47,7 @@ export const noraAndBen = defineTimeline({
     ...timeline.marks,
     { on: { ...status, node: 'airline', contains: 'committed' }, label: 'Nora’s seat', tone: 'ok' },
     { on: { ...status, node: 'hotel', contains: 'committed' }, label: 'Nora’s room', tone: 'ok' },
-    { on: { ...status, node: 'hotel', contains: 'aborted' }, label: 'no trip for Nora', tone: 'waiting' },
+    { on: { ...status, node: 'hotel', contains: 'aborted' }, label: 'no trip for Nora', tone: 'failed' },
     { on: benAsks, label: 'under 1 s', when: [isAnsweredSoon] },
     { on: benAsks, label: 'over 1 s', tone: 'waiting' },
   ],

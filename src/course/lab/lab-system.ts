@@ -42,7 +42,7 @@ function createChart({ stop, script = [] }: Scenario): Chart {
     max: 1,
     series: [
       { outcomes: ['ok'], label: 'served', tone: 'ok' },
-      { outcomes: ['failed', 'unknown'], label: 'failed', tone: 'waiting' },
+      { outcomes: ['failed', 'unknown'], label: 'failed', tone: 'failed' },
     ],
     band: fault && { param: fault.param, label: 'fault' },
   };

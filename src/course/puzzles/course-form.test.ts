@@ -37,3 +37,15 @@ test('no sentence of a sandbox speaks of “the fix”, which may be switched of
   const sentences = (await loadSandboxes()).flatMap(({ sandbox }) => sandbox.reasons.map(({ text }) => text));
   expect(sentences.filter((text) => /\bfix(es)?\b/i.test(text))).toEqual([]);
 });
+
+test('the sandboxes’ charts and lanes draw each failed request in red', async () => {
+  const failures = (await loadSandboxes()).flatMap(({ lesson, sandbox: { chart, timeline } }) =>
+    [
+      ...(chart?.series ?? []).filter((series) => 'outcomes' in series && series.outcomes.includes('failed')),
+      ...(timeline?.marks ?? []).filter(
+        ({ on }) => on.observation === 'error' || on.observation === 'timeout',
+      ),
+    ].map(({ label, tone }) => ({ lesson, label, tone })),
+  );
+  expect(failures.filter(({ tone }) => tone !== 'failed' && tone !== 'harm')).toEqual([]);
+});

@@ -28,7 +28,7 @@ test.each(lessons)('has a chart or a few lanes for every prediction in %s', asyn
     const loads = end.metrics?.buckets.flatMap(({ nodes }) => Object.values(nodes)) ?? [];
     const callCount = sum(loads, (load) => load?.callsStarted);
     expect(callCount, `${id} has no chart`).toBeLessThan(MIN_LOAD_CALLS);
-    const { lanes, arrows, marks } = readDefaultDiagram({
+    const { lanes, arrows, bars, marks } = readDefaultDiagram({
       ...end,
       scenario,
       module,
@@ -37,5 +37,7 @@ test.each(lessons)('has a chart or a few lanes for every prediction in %s', asyn
     expect(lanes.length, id).toBeGreaterThan(1);
     expect(lanes.length, id).toBeLessThanOrEqual(7);
     expect([...arrows, ...marks], id).not.toEqual([]);
+    // The reply to a heartbeat is routine, but this one makes the leader step down.
+    if (id === 'follower-returns') expect(arrows.map((arrow) => arrow.to)).toContain(bars[0]?.to);
   }
 });

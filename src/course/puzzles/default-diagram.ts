@@ -12,6 +12,7 @@ import {
   type LaneMark,
   readLaneDiagram,
 } from './lane-diagram';
+import { getMessageId } from './live-moves';
 
 const MAX_BOLD_ARROWS = 12;
 /** More arrows than this have no labels, which would cover them. */
@@ -26,7 +27,7 @@ function markAnswer(
   { at, request, observation }: EntryOf<'completed'>,
   lane: number,
 ): LaneMark[] {
-  if (observation.as !== 'value') return [{ lane, at, label: observation.as, tone: 'waiting' }];
+  if (observation.as !== 'value') return [{ lane, at, label: observation.as, tone: 'failed' }];
   const label = request && labels.lanes.call?.(request, observation);
   return label ? [{ lane, at, label, tone: 'plain' }] : [];
 }
@@ -35,7 +36,7 @@ const isLostRetry = ({ weight, fate }: LaneArrow) =>
   weight === 'repeat' && (fate === 'lost' || fate === 'receiver down');
 
 /**
- * Gives each machine a lane, with every message that isn't routine, how calls ended, and who leads.
+ * Gives each machine a lane, with every message that isn't routine or that ends a leadership, how calls ended, and who leads.
  * @param isRoutine Defaults to the protocol's rule.
  */
 export function readDefaultDiagram(source: DiagramSource, isRoutine = source.module.isRoutine): LaneDiagram {
@@ -46,7 +47,16 @@ export function readDefaultDiagram(source: DiagramSource, isRoutine = source.mod
     const { id, host = id } = scenario.nodes.find((other) => other.id === node) ?? {};
     return host === undefined ? -1 : machines.indexOf(host);
   };
-  const notable = source.trace.filter((entry) => entry.type !== 'sent' || !isRoutine?.(entry));
+  const leaderSpans = readSpans(labels, source.trace).filter(({ kind }) => kind === 'leader');
+  const deposingIds = source.trace.flatMap((entry) =>
+    entry.type === 'delivered' &&
+    leaderSpans.some(({ node, endAt }) => node === entry.node && endAt === entry.at)
+      ? getMessageId(entry)
+      : [],
+  );
+  const notable = source.trace.filter(
+    (entry) => entry.type !== 'sent' || !isRoutine?.(entry) || deposingIds.includes(getMessageId(entry)),
+  );
   // A failure detector sends nothing but heartbeats.
   const hasMessages = notable.some(({ type, at }) => type === 'sent' && at >= (scenario.tryStartUs ?? 0));
   const trace = hasMessages ? notable : source.trace;
@@ -75,15 +85,13 @@ export function readDefaultDiagram(source: DiagramSource, isRoutine = source.mod
     arrows: arrows.map((each) =>
       each.weight === 'repeat' && !isLostRetry(each) ? { ...each, weight } : each,
     ),
-    bars: readSpans(labels, trace)
-      .filter(({ kind }) => kind === 'leader')
-      .map(({ start, endAt, text, tone }) => ({
-        lane: getLane(start),
-        from: start.at,
-        to: endAt,
-        label: text,
-        tone,
-      })),
+    bars: leaderSpans.map(({ start, endAt, text, tone }) => ({
+      lane: getLane(start),
+      from: start.at,
+      to: endAt,
+      label: text,
+      tone,
+    })),
     marks:
       answers.length > MAX_MARKS ? [] : answers.flatMap((entry) => markAnswer(labels, entry, getLane(entry))),
   };

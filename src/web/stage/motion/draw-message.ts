@@ -82,7 +82,8 @@ const CROSS = 'M-8-8L8 8M8-8L-8 8';
 
 /** Draws a message that is crossed out, and says "lost". */
 export function drawLostMessage(token: Token): MessageDrawing {
-  const { body, label, compactLabel } = drawMessage(token, 'lost');
+  // Without the brackets, it reads as the last word of the message.
+  const { body, label, compactLabel } = drawMessage(token, token.text ? '(lost)' : 'lost');
   const shapes = [
     // A crossed envelope in full colour looks like a flag.
     group([0, 0], body.shapes, { opacity: token.text && !token.glyph ? 0.35 : 0.8 }),
