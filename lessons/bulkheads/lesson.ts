@@ -86,6 +86,7 @@ export const quiz = [
     },
   }),
   ask.transfer('pool-size', 'How many workers will wait?', {
+    replaces: ['counter', 'hung-counter'],
     question:
       'This server has 100 shared workers. A worker waits for the whole of each call. The tax service slows down to 2 s per call, and traffic stays the same. How many workers do tax calls then keep busy, on average?',
     exhibit: exhibit.log('Outgoing calls on a normal day', [
@@ -111,8 +112,7 @@ export const quiz = [
 ];
 
 export const reserve = [
-  ask.possibilities('hung-counter', 'A counter as a bulkhead', {
-    replaces: ['counter'],
+  ask.possibilities('ads-counter', 'A counter as a bulkhead', {
     question:
       'A server has 20 shared workers, and each waits for its call. `fetchAds` has no timeout. Five calls to it hang, and will never return.',
     section: 'A wall limits what slow work can take',

@@ -95,7 +95,7 @@ export const quiz = [
     ],
   }),
   ask.transfer('early-answer', 'Reviewing a commit rule', {
-    replaces: ['commit-rule'],
+    replaces: ['commit-rule', 'local-reads'],
     question:
       'To answer sooner, the leader of five Raft servers runs this code. Elections follow the usual rules. Can a “saved” write be lost if only the leader crashes?',
     exhibit: exhibit.code('write.ts', [
@@ -163,7 +163,7 @@ export const reserve = [
       ),
     ],
   }),
-  ask.transfer('local-reads', 'Reading from the leader’s memory', {
+  ask.transfer('leader-reads', 'Reading from the leader’s memory', {
     question: 'Reads must return the latest committed write. Can this Raft server return a stale value?',
     exhibit: exhibit.code('read.ts', [
       'function read(key) {',

@@ -8,7 +8,7 @@ const lacksAddress = [
 const crashes = [{ type: 'crashed' }] as const;
 const elmStreet = { label: 'Elm St', tone: 'stored' } as const;
 const oakStreet = { label: 'Oak St', tone: 'ok' } as const;
-const hairdresser = { until: [], label: 'hairdresser', tone: 'waiting' } as const;
+const hairdresser = { until: [], label: 'hairdresser', tone: 'plain' } as const;
 
 /** Shows whether Nora's copy of “Elm St” lasts longer than the kitchen there. */
 export default defineTimeline({
@@ -39,7 +39,7 @@ export default defineTimeline({
   ],
   marks: [
     { on: { type: 'delivered', kind: 'lookup' }, label: 'lookup' },
-    { on: { type: 'sent', kind: 'wrong address' }, label: '“not here”', tone: 'waiting' },
+    { on: { type: 'sent', kind: 'wrong address' }, label: '“not here”', tone: 'failed' },
     { on: { type: 'persisted', key: 'ledger' }, label: 'pizza', tone: 'ok' },
   ],
 });

@@ -285,6 +285,7 @@ export const RETIRED_PUZZLES: Readonly<Record<string, RetiredPuzzle>> = {
 /** The responses of a right first answer, by `<lesson slug>/<question id>`. */
 export const RETIRED_KEYS: Readonly<Record<string, readonly string[]>> = {
   'bulkheads/counter': ['yes', 'no'],
+  'bulkheads/hung-counter': ['yes', 'yes'],
   'byzantine/shared-key': ['forge'],
   'byzantine/who-lied': ['yes', 'no'],
   'cap/zone-requests': ['yes', 'no', 'yes'],
@@ -306,7 +307,10 @@ export const RETIRED_KEYS: Readonly<Record<string, readonly string[]>> = {
   'network-is-reliable/only-orders': ['exactly'],
   'network-is-reliable/repeated-handlers': ['yes', 'no', 'yes'],
   'network-is-secure/no-certificate-check': ['no', 'yes', 'no'],
+  'network-is-secure/readable-order': ['nothing'],
+  'network-is-secure/unchecked-certificate': ['no', 'no', 'yes'],
   'raft/survivor': ['asks'],
+  'raft-log/local-reads': ['deposed'],
   'raft-log/matching-logs': ['no', 'yes', 'no'],
   'retries/worth-retrying': ['no', 'yes', 'no'],
   'sequential/random-replica': ['yes', 'no', 'yes'],
@@ -315,5 +319,6 @@ export const RETIRED_KEYS: Readonly<Record<string, readonly string[]>> = {
   'starting-small/incident-action': ['outbox'],
   'two-phase-commit/finish-by-hand': ['yes', 'no', 'yes'],
   'unique-ids/export-by-id': ['yes', 'no', 'yes'],
+  'unique-ids/machine-ids': ['assigned'],
   'vector-clocks/siblings-to-keep': ['yes', 'no', 'yes'],
 };
