@@ -126,6 +126,11 @@ describe('a round', () => {
     expect(page.container.textContent).toContain(prompt);
   });
 
+  test('shows the timeout to aim at, although it doesn’t fire', async () => {
+    open({ loaded: await load('neither') });
+    expect(page.container.textContent).toMatch(/Browser has a timeout at 2\d0\sms/);
+  });
+
   test('opens as it was left', () => {
     const saved = { 'round numbers': { moves: ['off numbers', 'late cas 1 alice>A 200ms'] } };
     open({ goalId: 'round-numbers', saved });
