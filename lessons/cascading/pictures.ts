@@ -15,7 +15,7 @@ const TIMEOUT_US = 400 * ms;
 const WORK_US = 150 * ms;
 const BURST_SIZE = 5;
 
-const SLOWDOWN = { text: 'slow', from: second, until: 3 * second };
+const SLOWDOWN = { text: 'slow', tone: 'fault', from: second, until: 3 * second } as const;
 
 /** In requests per second. */
 const CAPACITY = 17;
@@ -115,7 +115,7 @@ export const wastedWork = picture.callTree({
       waiting: { label: 'in the queue', tone: 'stored', look: 'tint' },
       abandoned: { label: 'still there after the timeout', tone: 'waiting', look: 'hole' },
       useful: { label: 'useful work', tone: 'ok' },
-      wasted: { label: 'wasted work', tone: 'waiting' },
+      wasted: { label: 'wasted work', tone: 'failed' },
     },
     fromUs: 0,
     moments: (facts) => [
@@ -204,7 +204,7 @@ export const deadReplica = picture.curve({
     text: `${REPLICAS - x} replicas share the work of ${REPLICAS}`,
     groups: [
       { count: REPLICAS - x, tone: status === 'ok' ? 'ok' : 'harm' },
-      { count: x, tone: 'plain', isHollow: true },
+      { count: x, tone: 'fault', isHollow: true },
     ],
   }),
   verdict: ({ load, status }) =>

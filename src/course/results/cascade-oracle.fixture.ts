@@ -13,7 +13,7 @@ const listOutcomes = ({ history }: ShownRun, since: number) =>
     return item.at > since && 'outcome' in response ? response.outcome : [];
   });
 
-/** Checks the chain's “served 10/s”, and its “12 waiting”, which is due once a call has waited for half a second. */
+/** Checks the chain's faces, its “served 10/s”, and its “12 waiting”, which is due once a call has waited for half a second. */
 function checkUserCounts(run: ShownRun): (string | false)[] {
   const { history, view, params } = run;
   const startTimes = new Map<unknown, number>();
@@ -26,12 +26,29 @@ function checkUserCounts(run: ShownRun): (string | false)[] {
     if (item.record.kind === 'response') startTimes.delete(item.record.id);
   }
   const isRate = params.callsPerSecond !== 0;
-  const served = listOutcomes(run, isRate ? view.at - second : -1).filter((outcome) => outcome === 'ok');
+  const outcomes = listOutcomes(run, isRate ? view.at - second : -1);
+  const served = outcomes.filter((outcome) => outcome === 'ok');
   const isOverdue = [...startTimes.values()].some((at) => at <= view.at - second / 2);
   const expected = ['Users', `served ${served.length}${isRate ? '/s' : ''}`];
   if (isOverdue) expected.push(`${startTimes.size} waiting`);
   const shown = run.getTexts('users').join(', ');
-  return [shown !== expected.join(', ') && `the users show “${shown}”, not “${expected.join(', ')}”`];
+  const moods = run.marks.flatMap((mark) => (mark.type === 'person' ? mark.mood : []));
+  const isFastAgain =
+    params.slowdown === 1 &&
+    history.some(
+      (item) =>
+        item.type === 'command' &&
+        item.command.verb === 'set' &&
+        item.command.param === 'slowdown' &&
+        Number(item.command.value) > 1,
+    );
+  return [
+    shown !== expected.join(', ') && `the users show “${shown}”, not “${expected.join(', ')}”`,
+    moods.includes('pleased') && served.length === 0 && 'a user is pleased, but none was served',
+    moods.includes('annoyed') && served.length === outcomes.length && 'a user is annoyed, but no call failed',
+    moods.includes('waiting') && !isOverdue && 'a user waits, but no call is overdue',
+    run.getTexts('database').includes('again') && !isFastAgain && 'the database isn’t fast again',
+  ];
 }
 
 const oracle: SceneOracle = (run) => {

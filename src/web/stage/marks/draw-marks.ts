@@ -186,7 +186,7 @@ export function drawBody(
   isDown: boolean,
 ): readonly Shape[] {
   if (place.shape === 'none') return [];
-  const { shape: colour, fill } = getColours(tone);
+  const { shape: colour, fill, onShape } = getColours(tone);
   const paint: Paint = isDown
     ? { stroke: tone ? colour : '--edge', dash: [5, 6] }
     : { fill: isSolid ? fill : '--surface', stroke: colour, width: tone ? 3 : 2 };
@@ -199,7 +199,11 @@ export function drawBody(
   const [front, side] = [`a${rx} ${ry} 0 0 0 ${width} 0`, height - 2 * ry];
   return [
     ...layers.map((layer) => path(`${top}v${side}${front}v${-side}a${rx} ${ry} 0 0 0 ${-width} 0z`, layer)),
-    path(top + front, { ...paint, fill: undefined }),
+    path(top + front, {
+      ...paint,
+      fill: undefined,
+      ...(isSolid && !isDown && { stroke: onShape, width: 1.5 }),
+    }),
   ];
 }
 
