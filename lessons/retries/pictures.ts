@@ -7,8 +7,8 @@ const CONNECTED = { type: 'sent', kind: 'answer' } as const;
 const WORK_US = 20 * ms;
 
 const parts = {
-  rejected: { label: 'a failed call', tone: 'waiting' },
-  waiting: { label: 'the phone waits', tone: 'plain', look: 'tint' },
+  rejected: { label: 'a failed call', tone: 'failed' },
+  waiting: { label: 'the phone waits', tone: 'waiting', look: 'tint' },
   accepted: { label: 'an accepted call', tone: 'ok' },
   working: { label: 'the service is busy', tone: 'stored' },
 } as const;

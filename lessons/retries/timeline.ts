@@ -2,14 +2,15 @@ import { ms, second } from '#/course/author';
 
 /** Shows whether the calls reach the service in waves, of which most find no room, or spread out over time. */
 export const chart = {
-  title: 'Calls',
+  // A call that is lost on its way, or at a crashed service, isn't counted.
+  title: 'Calls received',
   // A quarter of the time between two waves, so that their bars are evenly spaced.
   stepUs: 550 * ms,
   max: 100,
   series: [
     { effect: 'accepted', label: 'got in', tone: 'ok' },
-    { effect: 'no room', label: 'rejected', tone: 'waiting' },
-    { effect: 'down', label: 'no service', tone: 'plain' },
+    { effect: 'no room', label: 'rejected', tone: 'failed' },
+    { effect: 'down', label: 'no service', tone: 'fault' },
   ],
   band: { param: 'rejectsAll', label: 'down' },
 } as const;

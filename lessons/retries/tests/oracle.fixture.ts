@@ -16,8 +16,10 @@ const checkLiveScores: SceneOracle = (run) => {
   }
   const connected = run.isDown('phones') ? 0 : Number(params.users) - offline.size;
   const missing = Number(params.users) - connected;
+  const fans = run.marks.filter((mark) => mark.type === 'person');
+  const annoyed = fans.filter(({ mood }) => mood === 'annoyed').length;
   const noun = missing === 1 ? 'phone' : 'phones';
-  const label = missing === 0 ? 'Phones online' : `${missing} ${noun} offline`;
+  const label = missing === 0 ? `${params.users} phones online` : `${missing} ${noun} offline`;
   const reasons: Reasons = {
     'They make no calls until they restart.': run.isDown('phones'),
     'The service had no room for *.': (calls) => Number(calls.replace(/\D/g, '')) === count('no room'),
@@ -28,6 +30,7 @@ const checkLiveScores: SceneOracle = (run) => {
     run.checkNumbers({ connected, calls: count('call'), callsWhileDown: count('down') }),
     listResponses(history).length > count('accepted') && 'connects a phone without an accepted call',
     !getTexts('phones').includes(label) && `doesn’t show “${label}”`,
+    annoyed !== Math.ceil((fans.length * missing) / Number(params.users)) && `shows ${annoyed} annoyed fans`,
   ];
 };
 

@@ -22,7 +22,7 @@ export const countConnected = (state: PhonesState | null): number =>
   state?.attempts.filter((count) => count === 0).length ?? 0;
 
 /** Names a phone's request, and its one timer: a timeout during a call, and a backoff after it. */
-const getCallId = (phone: number) => `phone ${phone + 1}`;
+export const getCallId = (phone: number) => `phone ${phone + 1}`;
 const getPhone = (callId: string) => Number(callId.split(' ')[1]) - 1;
 
 function sendCall(ctx: ServiceContext, { attempts }: PhonesState, phone: number, attempt: number): void {
