@@ -131,9 +131,7 @@ function getStorageCard(facts: PictureRun): PictureCard {
           ({ guest, server }): Token => ({ text: `${guest}, by ${server}`, tone: facts.mark(write, 'ok') }),
         ),
     );
-  const refusals: Token[] = wasRefused(facts)
-    ? [{ text: 'A is refused', look: 'hole', tone: 'waiting' }]
-    : [];
+  const refusals: Token[] = wasRefused(facts) ? [{ text: 'A is refused', look: 'hole', tone: 'plain' }] : [];
   const highest = facts.effects<number>('highest lock number').at(-1);
   return {
     icon: 'database',

@@ -89,7 +89,7 @@ const markChecks = (node: string) => {
   ];
   const checksTwice = now.params({ checksTwice: true });
   return [
-    { on, label: 'checks: lease is over', tone: 'waiting', when: [checksLease, not(checksTwice), ...stops] },
+    { on, label: 'checks: lease is over', tone: 'plain', when: [checksLease, not(checksTwice), ...stops] },
     {
       on: { type: 'queued', node, name: 'work on the booking', nth: 1 },
       label: 'check is due',
@@ -119,7 +119,7 @@ export const leaseTimeline = defineTimeline({
           from: { type: 'sent', kind: 'lock', to: server },
           until: [{ type: 'timer fired' }, { type: 'delivered', kind: 'release', from: server }],
           label: `${server}’s lease`,
-          tone: server === 'A' ? 'stored' : 'waiting',
+          tone: 'stored',
         }) as const,
     ),
     {

@@ -3,9 +3,17 @@ import { isTrueFault } from '#/course/results/common-reasons.fixture';
 import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import { splitList } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+import type { Mark } from '#/engine/contracts';
+
+const hasCrown = (marks: readonly Mark[], node: string) =>
+  marks.some((mark) => mark.node === node && mark.type === 'glyph' && mark.glyph === 'crown');
+
+/** Lists the names on the cards that stand on the table. */
+const listCards = (marks: readonly Mark[]) =>
+  marks.flatMap((mark) => (mark.type === 'token' && mark.alt?.endsWith('has the table') ? [mark.text] : []));
 
 const checkReplicas: SceneOracle = (run) => {
-  const { history, view, params, result, isIncomplete } = run;
+  const { history, view, params, marks, result, isIncomplete } = run;
   const { getTexts, getId, getEffects, hasCrashed, hasLostDisk, lacksAnswer } = run;
   const told = history.flatMap((item) =>
     item.type === 'completed' && item.outcome === 'ok' ? [item.node as string] : [],
@@ -54,12 +62,14 @@ const checkReplicas: SceneOracle = (run) => {
     ...view.nodes.flatMap(({ id, role, durable, state }) => {
       const texts = getTexts(id);
       if (role === 'guest')
-        return texts.includes('my table') !== told.includes(id) && `is wrong about ${id}’s table`;
+        return (
+          listCards(marks).some((name) => name?.toLowerCase() === id) !== told.includes(id) &&
+          `is wrong about ${id}’s table`
+        );
       const isLeader = (state as { role?: string } | null)?.role === 'leader';
       return [
         !texts.includes(String(durable.table ?? 'free')) && `${id} doesn’t show its copy`,
-        texts.some((text) => /^(I lead|Need \d of 3)$/.test(text)) !== isLeader &&
-          `is wrong about whether ${id} leads`,
+        hasCrown(marks, id) !== isLeader && `is wrong about whether ${id} leads`,
       ];
     }),
     told.length > 1 && result.status !== 'violated' && 'hides a double booking',
@@ -96,8 +106,7 @@ const checkLock: SceneOracle = (run) => {
     highest !== undefined &&
       !getTexts('storage').includes(`highest: #${highest}`) &&
       'hides the highest token',
-    marks.filter((mark) => 'text' in mark && mark.text === 'my table').length !== told.length &&
-      'is wrong about who was given the table',
+    listCards(marks).length !== told.length && 'is wrong about who was given the table',
   ];
 };
 
@@ -105,5 +114,5 @@ const oracle: SceneOracle = (run) => (run.scene === 'lock' ? checkLock(run) : ch
 
 export default oracle;
 
-export const laneOracle: LaneOracle = ({ label, texts }) =>
-  label === (texts.includes('I lead') || texts.includes('Need 2 of 3') ? 'leads' : '');
+export const laneOracle: LaneOracle = ({ node, label, marks }) =>
+  label === (hasCrown(marks, node) ? 'leads' : '');

@@ -8,11 +8,11 @@ import type { LockState } from '../lock-service';
 import type { ServerState } from '../server';
 import type { LeaseDisk, LeaseMessages } from '../types';
 import {
-  drawGuests,
-  getGuestTone,
+  drawDiningRoom,
+  getSide,
   MIDDLE_X,
-  placeServer,
   placeSpeech,
+  SERVER_PLACES,
   STAGE_SIZE,
   TEXT_SIZE,
 } from './restaurant';
@@ -42,8 +42,8 @@ function drawLock({ at, getName }: SceneRun, lock: NodeView): Mark[] {
   const label = { type: 'text', node, size: TEXT_SIZE } as const;
   const marks: Mark[] = [
     { type: 'glyph', node, at: at(node), glyph: 'lock', size: 28 },
-    { ...label, at: at(node, -5, 41), text: 'Lock service', align: 'end' },
-    { ...label, at: at(node, 5, 41), text, align: 'start', tone: timer ? 'ok' : 'plain' },
+    { ...label, at: at(node, -30, -20), text: 'Lock service', align: 'end' },
+    { ...label, at: at(node, 30, -20), text, align: 'start', tone: timer ? 'ok' : 'plain' },
   ];
   if (timer) marks.push({ type: 'timer', node, dueAt: timer.dueAt, fullUs: timer.dueAt - timer.setAt });
   return marks;
@@ -60,7 +60,7 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
   const marks: Mark[] = [{ type: 'text', node, at: at(node, 0, hasLease ? -18 : 0), text: name, size: 18 }];
   if (!state || requests.length === 0) return marks;
   const [x, y] = at(node);
-  const inward = x < MIDDLE_X ? 1 : -1;
+  const inward = -getSide(at(node));
   const hasWoken = run
     .getRecentEntries(run.now + 1)
     .some((entry) => entry.type === 'resumed' && entry.node === node);
@@ -68,16 +68,16 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
     marks.push({
       type: 'text',
       node,
-      at: [x + 18 * inward, y + 64],
+      at: [x - 2 * inward, y + 56],
       text: 'was frozen',
       size: 14,
       tone: 'plain',
     });
   const text = job ? STEP_SPEECH[job.step] : state.lastResult;
   marks.push(
-    { type: 'arrow', at: [x - 26 * inward, y + 86], to: [x - 20 * inward, y + 32], tone: 'plain', alt: '' },
+    { type: 'arrow', at: [x + 76 * inward, y + 70], to: [x + 28 * inward, y + 26], tone: 'plain', alt: '' },
     {
-      ...placeSpeech(at(node)),
+      ...placeSpeech(at(node), 36),
       // What a paused server believes is the point, so its speech doesn't fade with it.
       ...(server.status === 'paused' ? { alt: `${name}: ${text}` } : { node }),
       text,
@@ -112,18 +112,18 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
 function drawStorage({ at, mark, history, params }: SceneRun, storage: NodeView): Mark[] {
   const node = storage.id;
   const { bookings = [], 'highest lock number': highest } = getNodeDisk<LeaseDisk>(storage);
-  const tone = mark(getEffects(history, 'bookings'), bookings[0] ? getGuestTone(bookings[0].guest) : 'plain');
+  const tone = mark(getEffects(history, 'bookings'), bookings[0] ? 'stored' : 'plain');
   const guests = bookings.slice(-2).map(({ guest }) => guest);
   const label = { type: 'text', node, size: TEXT_SIZE } as const;
   const marks: Mark[] = [
     { type: 'body', node, tone },
-    { ...label, at: at(node, 0, -1), text: 'Storage' },
-    { ...label, at: at(node, 0, 17), text: guests.join(', ') || 'free', tone, size: 15 },
+    { ...label, at: at(node, 0, -3), text: 'Storage' },
+    { ...label, at: at(node, 0, 15), text: guests.join(', ') || 'free', tone, size: 15 },
   ];
   if (usesTokens(params))
     marks.push({
       ...label,
-      at: at(node, 0, 43),
+      at: at(node, 0, 39),
       text: `highest: ${highest ? `#${highest}` : 'none'}`,
       tone: highest ? 'ok' : 'plain',
     });
@@ -161,14 +161,13 @@ export const lockScene: Scene = {
   size: STAGE_SIZE,
   maxBend: 10,
   place: () => ({
-    lock: { at: [MIDDLE_X, 170], shape: 'circle', size: [44, 44] },
-    A: placeServer([44, 64]),
-    B: placeServer([356, 64]),
-    storage: { at: [MIDDLE_X, 64], shape: 'database', size: [78, 64] },
+    lock: { at: [MIDDLE_X, 30], shape: 'circle', size: [40, 40] },
+    ...SERVER_PLACES,
+    storage: { at: [MIDDLE_X, 98], shape: 'database', size: [80, 58] },
   }),
 
   draw: (run) => [
-    ...drawGuests(run),
+    ...drawDiningRoom(run),
     ...run.view.nodes.flatMap((node) => {
       if (node.role === 'server') return drawServer(run, node);
       if (node.role === 'storage') return drawStorage(run, node);
@@ -189,7 +188,7 @@ export const lockScene: Scene = {
       case 'table':
         return { text: body.isFree ? 'free' : 'taken' };
       case 'write':
-        return { text: addToken(body.guest, body.token), tone: getGuestTone(body.guest), look: 'solid' };
+        return { text: addToken(body.guest, body.token), tone: 'stored', look: 'solid' };
       case 'done':
         return { text: 'booked', tone: 'ok' };
       case 'rejected':
