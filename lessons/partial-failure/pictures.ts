@@ -44,9 +44,9 @@ export const silence = picture.twoWorlds({
 const END_US = 7 * second;
 
 const parts = {
-  silent: { label: 'silent, and the monitor still waits', tone: 'plain', look: 'tint' },
+  silent: { label: 'silent, and the monitor still waits', tone: 'waiting', look: 'tint' },
   right: { label: 'declared dead, correctly', tone: 'plain', look: 'solid' },
-  wrong: { label: 'declared dead: false alarm', tone: 'waiting', look: 'tint' },
+  wrong: { label: 'declared dead: false alarm', tone: 'failed', look: 'tint' },
 } as const;
 
 /** Returns a server's silence, up to the monitor's verdict and from then on. */

@@ -62,7 +62,7 @@ const timeline = defineTimeline({
         ({
           on: timeoutOf(server),
           label: `misses ${server}`,
-          tone: 'waiting',
+          tone: 'failed',
           when: [isSuspect(server)],
         }) as const,
     ),
@@ -99,5 +99,5 @@ export const silenceTimeline = defineTimeline({
   lanes: { monitor: 'Monitor', B: 'B' },
   arrows: answers.filter(({ on }) => on.from === 'B'),
   bars: timeline.bars.filter(({ from }) => from.node === 'B'),
-  marks: [{ on: timeoutOf('B'), label: 'miss', tone: 'waiting' }, ...verdicts, comeback],
+  marks: [{ on: timeoutOf('B'), label: 'miss', tone: 'failed' }, ...verdicts, comeback],
 });
