@@ -54,7 +54,7 @@ const oracle: SceneOracle = (run) => {
   function readRow(node: string, log: readonly Entry[]) {
     const words = marks.flatMap((mark) => {
       if (mark.node !== node || 'tail' in mark) return [];
-      if (mark.type === 'glyph') return mark.glyph;
+      if (mark.type === 'glyph') return mark.glyph === 'plate' ? [] : mark.glyph;
       return 'text' in mark && mark.text ? mark.text : [];
     });
     const shown = words.slice(words.findLastIndex((word) => word.startsWith(node)) + 1);
@@ -65,7 +65,7 @@ const oracle: SceneOracle = (run) => {
       value === 'taco' && firsts.every((first) => first?.value === 'taco');
     const cells = entries.map(
       (entry) =>
-        `term ${entry.term},${entry.value ?? 'no-op'}${isApplied(entry) || isSharedTaco(entry) ? ',✓' : ''}`,
+        `term ${entry.term},${entry.value ?? 'no-op'}${isApplied(entry) || isSharedTaco(entry) ? ',tick' : ''}`,
     );
     return {
       shown,
@@ -85,6 +85,14 @@ const oracle: SceneOracle = (run) => {
   return [
     getWriteReasons(run),
     ...logErrors,
+    ...view.nodes.flatMap(({ id, durable }) =>
+      getTexts(id)
+        .filter((text) => text.startsWith('I voted'))
+        .map(
+          (text) =>
+            !JSON.stringify(durable).includes(`"votedFor":"${text.slice(-2)}"`) && `${id} says “${text}”`,
+        ),
+    ),
     run.result.text.includes('Bob read it') && readValue !== 'pizza' && 'Bob didn’t read the write',
     // The vote's scene doesn't draw Alice.
     run.scene !== 'vote' &&
