@@ -15,7 +15,7 @@ const BANDWIDTH_KB = 125;
 const parts = {
   waiting: { label: 'waiting in the buffer', tone: 'waiting', look: 'tint' },
   sending: { label: 'being sent', tone: 'stored' },
-  dropped: { tone: 'plain', look: 'hole' },
+  dropped: { tone: 'failed', look: 'hole' },
 } as const;
 
 /** Returns when each picture was taken, got its turn on the link, and reached Sam. */

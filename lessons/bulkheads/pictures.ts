@@ -20,7 +20,7 @@ const formatReviewTime = (factor: number): string => formatDuration(factor * NOR
 const parts = {
   order: { label: 'works on an order', tone: 'ok' },
   review: { label: 'waits for reviews', tone: 'waiting', look: 'tint' },
-  failed: { tone: 'waiting' },
+  failed: { tone: 'failed' },
 } as const;
 
 type Spans = readonly Span<keyof typeof parts>[];

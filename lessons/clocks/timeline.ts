@@ -40,7 +40,7 @@ export default defineTimeline({
       { on: stamps(value), label: `“${value}” gets v{c}`, when: [counts] },
       { on: stamps(value), label: `${value} {l:ms}` },
     ]),
-    { on: { type: 'sent', kind: 'rejected' }, label: 'rejects it', tone: 'waiting' },
+    { on: { type: 'sent', kind: 'rejected' }, label: 'rejects it', tone: 'plain' },
     { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'failed' },
   ],
 });

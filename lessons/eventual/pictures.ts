@@ -92,7 +92,7 @@ export const lastWriterWins = picture.interleaving({
     const added = next.find((item) => !old.includes(item));
     return added
       ? { text: `the phone gains ${added}`, tone: 'ok' }
-      : { text: 'it is older, and is ignored', tone: 'waiting' };
+      : { text: 'it is older, and is ignored', tone: 'plain' };
   },
   state: {
     label: 'New items',

@@ -22,8 +22,8 @@ const counts = [
 ] as const;
 const failures = [
   { on: { type: 'delivered', kind: 'error' }, label: 'aborted', tone: 'failed' },
-  { on: { type: 'timer fired', name: 'timeout' }, label: 'times out', tone: 'waiting' },
-  { on: { type: 'timer fired', node: 'database' }, label: 'rolls back', tone: 'waiting' },
+  { on: { type: 'timer fired', name: 'timeout' }, label: 'times out', tone: 'failed' },
+  { on: { type: 'timer fired', node: 'database' }, label: 'rolls back', tone: 'failed' },
 ] as const;
 
 /** Shows whether one sale commits while the other still relies on what it has read. */

@@ -18,7 +18,7 @@ export const endings = picture.timeline({
   marks: [
     { at: charged, icon: 'card', tone: 'stored' },
     { at: { ...ended, outcome: 'ok' }, icon: 'ok' },
-    { at: { ...ended, outcome: 'failed' }, icon: 'wrong', tone: 'plain' },
+    { at: { ...ended, outcome: 'failed' }, icon: 'wrong', tone: 'failed' },
     { at: { ...ended, outcome: 'unknown' }, icon: 'clock', tone: 'waiting' },
   ],
   notes: [

@@ -23,7 +23,7 @@ const properties = ['no false alarm'];
 const parts = {
   answer: { label: 'waiting for the answer', tone: 'stored' },
   margin: { label: 'margin: time to spare', tone: 'stored', look: 'hole' },
-  late: { label: 'too late: false alarm', tone: 'waiting' },
+  late: { label: 'too late: false alarm', tone: 'failed' },
 } as const;
 
 /** Returns how long an order's confirmation took, and how long its app was willing to wait. */

@@ -21,7 +21,7 @@ export const createTimeline = (lanes: Record<string, string>, orders: readonly n
       from: { type: 'timer set', name: timeoutOf(order).name },
       until: [{ type: 'delivered', contains: order }, timeoutOf(order), { type: 'crashed' }],
       label: 'waits',
-      tone: 'plain',
+      tone: 'waiting',
     })),
     marks: [
       ...orders.map((order) => ({ on: timeoutOf(order), label: '“Order failed”', tone: 'failed' }) as const),

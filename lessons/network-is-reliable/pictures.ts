@@ -57,7 +57,7 @@ export const exactlyOnce = picture.curve({
       groups: [
         { count: facts.number('pizzas') - extra, tone: 'ok' },
         { count: extra, tone: 'harm' },
-        { count: missing, tone: 'waiting', isHollow: true },
+        { count: missing, tone: 'failed', isHollow: true },
       ] as const,
     };
   },
@@ -142,7 +142,7 @@ export const reconnect = picture.timeline({
     { text: 'connection 2', row: 'app', tone: 'stored', from: { type: 'sent', kind: 'order', nth: 2 } },
   ],
   notes: (facts) => [
-    { at: connectionBreaks, title: 'The connection breaks.', text: 'TCP gives up.', tone: 'waiting' },
+    { at: connectionBreaks, title: 'The connection breaks.', text: 'TCP gives up.', tone: 'fault' },
     getRepeatNote(facts),
   ],
   verdict: (facts) => [

@@ -12,7 +12,7 @@ const MESSAGES = { order: 'comment', confirmation: 'I have it' } as const;
 
 /** The label on the phone, and what friends see. */
 function getBands(facts: PictureRun) {
-  const createLabel = (text: string, tone: 'ok' | 'plain' | 'harm') => ({
+  const createLabel = (text: string, tone: 'ok' | 'failed' | 'harm') => ({
     text,
     tone,
     isSolid: true,
@@ -23,9 +23,9 @@ function getBands(facts: PictureRun) {
       ? [{ text: '“sending”', from: written, until: ended }]
       : [{ text: '“sending”', from: written }]),
     ...(facts.number('sent') > 0 ? [createLabel('“sent”', 'ok')] : []),
-    ...(facts.number('unsent') > 0 ? [createLabel('“not sent”', 'plain')] : []),
+    ...(facts.number('unsent') > 0 ? [createLabel('“not sent”', 'failed')] : []),
     ...(facts.number('refused') > 0
-      ? [createLabel('“refused”', facts.status === 'violated' ? 'harm' : 'plain')]
+      ? [createLabel('“refused”', facts.status === 'violated' ? 'harm' : 'failed')]
       : []),
     facts.number('shown') > 0
       ? ({
@@ -55,7 +55,7 @@ export const again = picture.timeline({
       at: { type: 'dropped' },
       title: 'The train enters the tunnel.',
       text: 'The answer is lost.',
-      tone: 'waiting',
+      tone: 'fault',
     },
     {
       at: retryArrives,
@@ -104,7 +104,7 @@ export const tooLate = picture.timeline({
   messages: { order: 'comment' },
   bands: [
     { text: '“sending”', from: written, until: ended },
-    { text: '“not sent”', tone: 'plain', isSolid: true, from: ended, until: shown },
+    { text: '“not sent”', tone: 'failed', isSolid: true, from: ended, until: shown },
     { text: 'now false', tone: 'harm', isSolid: true, from: shown, row: 'phone' },
     { text: 'friends see it', tone: 'stored', isSolid: true, from: shown },
   ],

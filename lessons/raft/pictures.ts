@@ -304,8 +304,8 @@ export const preVote = picture.timeline({
   },
   bands: (facts) => [
     ...getLeaderBands(facts).slice(0, 1),
-    { text: 'steps down', row: 'S1', from: stepDown, isSolid: true },
-    { text: 'receives nothing', row: 'S3', from: DEAF_FROM_US },
+    { text: 'steps down', tone: 'plain', row: 'S1', from: stepDown, isSolid: true },
+    { text: 'receives nothing', tone: 'fault', row: 'S3', from: DEAF_FROM_US },
   ],
   verdict: (facts, _, plain) => [
     facts.number('interruptions') === 0 ? 'With Pre-Vote, S1 keeps leading.' : 'S1 steps down in both runs.',
@@ -338,7 +338,7 @@ export const checkQuorum = picture.timeline({
       row: 'S1',
       title: 'S1 stops receiving.',
       text: 'Its heartbeats still arrive.',
-      tone: 'waiting',
+      tone: 'fault',
     },
     ...facts
       .effects<TermAndVote>('term and vote')

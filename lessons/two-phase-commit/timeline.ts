@@ -25,7 +25,7 @@ const timeline = defineTimeline({
   ],
   bars: [
     { from: { ...status, contains: 'prepared' }, until: [status], label: 'locked', tone: 'waiting' },
-    { from: benAsks, until: [{ type: 'completed' }], label: 'waits', tone: 'plain' },
+    { from: benAsks, until: [{ type: 'completed' }], label: 'waits', tone: 'waiting' },
   ],
   marks: [
     { on: { type: 'persisted', key: 'log', contains: 'commit' }, label: 'logs “commit”', tone: 'stored' },

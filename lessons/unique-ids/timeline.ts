@@ -31,6 +31,6 @@ export default defineTimeline({
       label: `saves ${name}`,
       when: [run.has(writeOf(name), { atLeast: 2 })],
     })),
-    { on: { type: 'sent', kind: 'rejected' }, label: 'rejects {customer}', tone: 'waiting' },
+    { on: { type: 'sent', kind: 'rejected' }, label: 'rejects {customer}', tone: 'failed' },
   ],
 });

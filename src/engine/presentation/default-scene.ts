@@ -100,7 +100,7 @@ export function createDefaultScene(scenario: Scenario, module: ProtocolModule): 
     drawMessage(message, context) {
       const { isReply, isRefusal } = labels.getMessage(message.kind);
       const usualTone = isReply ? 'ok' : 'stored';
-      const tone = isRefusal?.(message.body) ? 'waiting' : usualTone;
+      const tone = isRefusal?.(message.body) ? 'plain' : usualTone;
       if (module.meter || module.isRoutine?.(message)) return { tone, size: 9 };
       const text = getMessageText(labels, message, context);
       return { text, tone, look: isReply ? 'outline' : 'solid', size: 15 };

@@ -138,10 +138,9 @@ function closePeriod(period: Period, end: Entry): void {
   if (!period.end) Object.assign(period, { end, endAt: end.at });
 }
 
-/** A crash is grey, because red is for what a fault harms. */
 const SPAN_TONES: Readonly<Record<NodeSpan['kind'], Tone>> = {
-  crashed: 'plain',
-  paused: 'waiting',
+  crashed: 'fault',
+  paused: 'fault',
   leader: 'stored',
 };
 

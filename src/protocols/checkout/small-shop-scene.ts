@@ -77,8 +77,9 @@ function drawLine(run: SceneRun, name: string, index: number, y: number): Mark[]
   const x = COLUMNS.customers;
   const isThanked = request?.outcome === 'ok';
   const unansweredText = request?.outcome === 'open' ? 'waiting' : 'no answer';
+  const unansweredTone = request?.outcome === 'open' ? 'waiting' : 'failed';
   const answer = isThanked ? 'thanked' : unansweredText;
-  const answerTone = request ? mark(request, isThanked ? ('ok' as const) : ('waiting' as const)) : 'plain';
+  const answerTone = request ? mark(request, isThanked ? ('ok' as const) : unansweredTone) : 'plain';
   const isOrderMissing = orderCount === 0 && saves.length + parcels.length > 0;
   const orderTone = mark(saves.length > 0 ? saves : parcels, 'waiting' as const);
   const parcelTone = mark(parcels.length > 0 ? parcels : saves, 'waiting' as const);

@@ -115,6 +115,7 @@ function drawLink({ view }: SceneRun, { picture, bandwidth, missing }: OvenFacts
       ...counts,
       at: [180, 186],
       text: missing > 0 ? `${missing} dropped` : '',
+      tone: 'failed',
     },
   ];
 }

@@ -11,7 +11,7 @@ import { commentLabels, formatComment } from './labels';
 import type { LedgerEntry, OrdersDisk } from './types';
 
 const MAX_COMMENTS = 3;
-const LABEL_TONES = { sending: 'waiting', sent: 'ok', 'not sent': 'plain', refused: 'plain' } as const;
+const LABEL_TONES = { sending: 'waiting', sent: 'ok', 'not sent': 'failed', refused: 'failed' } as const;
 
 /** Returns the centre of a row on a node's screen. Row 0 is the title. */
 const onScreen = (node: string, row: number): Point => [node === 'phone' ? 76 : 344, 105 + 25 * row];
@@ -129,7 +129,7 @@ export const commentScene: Scene = {
   },
 
   drawMessage(message, context) {
-    const replyTone = message.kind === 'confirmation' ? 'ok' : 'waiting';
+    const replyTone = message.kind === 'confirmation' ? 'ok' : 'failed';
     const tone = message.kind === 'order' ? 'stored' : replyTone;
     const text = message.kind === 'order' ? 'comment' : getMessageText(commentLabels, message, context);
     return { text, tone, look: 'solid', size: 16 };

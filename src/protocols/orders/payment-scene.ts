@@ -24,7 +24,8 @@ function drawPhone(run: SceneRun, node: NodeView): Mark[] {
   if (hasReceipt) status = 'receipt';
   else if (timer) status = 'waiting';
   else if (order) status = 'no receipt';
-  const tone = mark(getRequests(histories), hasReceipt ? 'ok' : 'waiting');
+  const unconfirmedTone = timer ? 'waiting' : 'failed';
+  const tone = mark(getRequests(histories), hasReceipt ? 'ok' : unconfirmedTone);
   const seesOvercharge = run.hasEnded && mark(getEffects(history, 'ledger'), false);
   const mood = seesOvercharge ? 'upset' : getCustomerMood(histories);
   const marks = [

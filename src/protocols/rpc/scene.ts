@@ -18,8 +18,9 @@ function describeAnswer(payment: RequestRecord | undefined): readonly [string, S
   if (!payment) return ['not sent', 'plain'];
   if (payment.outcome === 'open') return ['waiting', 'waiting'];
   if (payment.outcome === 'ok') return ['receipt', 'ok'];
-  if (payment.outcome === 'failed') return ['declined', 'plain'];
-  return [payment.observation?.as === 'error' ? 'error' : 'no answer', 'waiting'];
+  if (payment.outcome === 'failed') return ['declined', 'failed'];
+  // Silence isn't a failure: the outcome is unknown.
+  return payment.observation?.as === 'error' ? ['error', 'failed'] : ['no answer', 'waiting'];
 }
 
 interface Spot {
@@ -128,7 +129,7 @@ export const chargeScene: Scene = {
     if (kind === 'charge') return { text: `charge $${body.amount}`, tone: 'stored', look: 'solid', size: 18 };
     return kind === 'receipt'
       ? { glyph: 'receipt', size: 52 }
-      : { text: body.code, tone: 'waiting', size: 18 };
+      : { text: body.code, tone: 'failed', size: 18 };
   },
 
   describeEvent({ trigger, entries, before }) {

@@ -26,8 +26,8 @@ const getRecord = (run: SceneRun, node: string) =>
 function describeAnswer(run: SceneRun): Speech {
   const { observation, outcome } = getTrip(run) ?? {};
   if (observation?.value !== undefined)
-    return [`Told: ${observation.value}`, outcome === 'ok' ? 'ok' : 'plain'];
-  return [observation || run.hasEnded ? 'No answer' : 'Waiting…', 'waiting'];
+    return [`Told: ${observation.value}`, outcome === 'ok' ? 'ok' : 'failed'];
+  return observation || run.hasEnded ? ['No answer', 'failed'] : ['Waiting…', 'waiting'];
 }
 
 function drawNora(run: SceneRun): Mark[] {
@@ -214,7 +214,7 @@ export const tripScene: Scene = {
     if (kind === 'transaction') return { text, tone: 'stored', look: 'solid', size: 19 };
     if (kind === 'compensation') return { text, look: 'solid', size: 19 };
     if (kind === 'done') return { text, tone: 'stored', size: 17 };
-    return { text, tone: kind === 'rejected' ? 'waiting' : 'plain', size: 17 };
+    return { text, tone: kind === 'rejected' ? 'failed' : 'plain', size: 17 };
   },
 
   describeEvent,

@@ -22,7 +22,7 @@ const getCommits = ({ history }: SceneRun) => getEffects<Commit>(history, 'commi
 function describeAttempt(attempt: Attempt, request: RequestRecord | undefined): readonly [string, SceneTone] {
   const { design, read, failure, result, awaited } = attempt;
   if (failure)
-    return [failure.reason === 'timeout' ? 'No answer' : `Error: ${FAILURES[failure.reason]}`, 'waiting'];
+    return [failure.reason === 'timeout' ? 'No answer' : `Error: ${FAILURES[failure.reason]}`, 'failed'];
   if (request?.outcome === 'ok')
     return [{ sold: 'Sold', 'signed off': 'Off duty', stays: 'I stay' }[result], 'plain'];
   if (read === null) return [design.job === 'sell' ? 'How many sold?' : 'Who is on duty?', 'plain'];
@@ -196,7 +196,7 @@ export const transactionsScene: Scene = {
   drawMessage(message, context): Token {
     const { kind } = asMessage<TransactionMessages>(message);
     const text = getMessageText(transactionLabels, message, context);
-    if (kind === 'error') return { text, tone: 'waiting', look: 'solid' };
+    if (kind === 'error') return { text, tone: 'failed', look: 'solid' };
     if (kind === 'rows') return { text, tone: 'stored', size: 18 };
     return kind === 'update' ? { text, tone: 'stored', look: 'solid', size: 18 } : { text };
   },

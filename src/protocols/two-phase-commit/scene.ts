@@ -42,7 +42,7 @@ function drawSite(run: SceneRun): Mark[] {
       width: 34,
       height: 24,
       at: at(node, (i - 0.5) * 37, 1),
-      ...(vote ? { look: 'solid', tone: vote === 'yes' ? 'ok' : 'waiting' } : { look: 'ghost' }),
+      ...(vote ? { look: 'solid', tone: vote === 'yes' ? 'ok' : 'plain' } : { look: 'ghost' }),
       alt: vote ? `the ${item.node} voted ${vote}` : '',
     };
   });
@@ -97,9 +97,9 @@ function drawParticipant(run: SceneRun, item: Item): Mark[] {
 /** Returns what a customer says about a request. */
 function describeAnswer(request: RequestRecord): { text: string; tone: SceneTone } {
   if (request.outcome === 'open') return { text: 'Waiting…', tone: 'waiting' };
-  if (request.outcome === 'unknown') return { text: 'No answer', tone: 'waiting' };
+  if (request.outcome === 'unknown') return { text: 'No answer', tone: 'failed' };
   if (request.outcome === 'ok') return { text: 'Booked', tone: 'ok' };
-  return { text: request.observation?.value === SOLD_OUT ? 'Sold out' : 'Aborted', tone: 'plain' };
+  return { text: request.observation?.value === SOLD_OUT ? 'Sold out' : 'Aborted', tone: 'failed' };
 }
 
 /** Nora is no node: she stands beside the site, with what she has of her trip, and what she lacks. */
@@ -258,7 +258,7 @@ export const bookingScene: Scene = {
       case 'prepare':
         return { text: kind, tone: 'stored' };
       case 'vote':
-        return { text: body, tone: body === 'yes' ? 'ok' : 'waiting', look: 'solid' };
+        return { text: body, tone: body === 'yes' ? 'ok' : 'plain', look: 'solid' };
       case 'commit':
       case 'abort':
         return { text: kind, tone: 'stored', look: 'solid', size: 17 };

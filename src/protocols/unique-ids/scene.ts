@@ -27,7 +27,7 @@ function drawTill(run: SceneRun, { id: node }: NodeView): Mark[] {
   return [
     ...drawClock(run, node, DIAL_SIZE, DIAL_PERIOD_US),
     { ...line, at: run.at(node, 0, 35), text: `${confirmed} confirmed`, tone: 'ok' },
-    { ...line, at: run.at(node, 0, 53), text: failed ? `${failed} failed` : '', tone: 'waiting' },
+    { ...line, at: run.at(node, 0, 53), text: failed ? `${failed} failed` : '', tone: 'failed' },
   ];
 }
 
@@ -207,7 +207,7 @@ export const ordersScene: Scene = {
     // With the customer's name, orders that leave together would cover each other.
     if (kind === 'order') return { text: formatId(body.id), tone: 'stored', size: 16, height: 25 };
     // Confirmations would cover the orders, so the checkouts only count them.
-    return kind === 'rejected' ? { text: 'ID in use', tone: 'waiting' } : null;
+    return kind === 'rejected' ? { text: 'ID in use', tone: 'failed' } : null;
   },
 
   describeEvent,

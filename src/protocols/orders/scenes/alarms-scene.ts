@@ -23,9 +23,9 @@ function describeLatest(orders: readonly OrderHistory[]): readonly [string, Scen
   const getLastEvent = ({ changes, placedEvent }: OrderHistory) => changes.at(-1)?.event ?? placedEvent;
   const order = orders.toSorted((a, b) => getLastEvent(a) - getLastEvent(b)).at(-1);
   if (!order || order.isForgotten) return null;
-  if (isWaiting(order)) return ['Waiting…', 'plain'];
+  if (isWaiting(order)) return ['Waiting…', 'waiting'];
   const roundTripUs = getRoundTripUs(order);
-  if (roundTripUs === null || findTimeout(order)) return ['Order failed', 'waiting'];
+  if (roundTripUs === null || findTimeout(order)) return ['Order failed', 'failed'];
   return [`OK: ${formatDuration(roundTripUs)}`, 'ok'];
 }
 
@@ -47,7 +47,7 @@ function drawApp(run: SceneRun, node: (typeof APPS)[number], falseAlarms: readon
   if (timeoutUs)
     marks.push(text([-43, 3], `timeout ${formatDuration(timeoutUs)}`, { ...beside, isLight: true }));
   if (alarmCount > 0)
-    marks.push(text([-43, 22], formatCount(alarmCount, 'false alarm'), { ...beside, tone: 'waiting' }));
+    marks.push(text([-43, 22], formatCount(alarmCount, 'false alarm'), { ...beside, tone: 'failed' }));
   return marks;
 }
 
@@ -76,7 +76,7 @@ export const alarmsScene: Scene = {
       ...APPS.filter((app) => findNode(run, app)).flatMap((app) => drawApp(run, app, falseAlarms)),
       person([0, -9], 'Sam', 'calm', 36),
       text([0, 17], run.getName('kitchen'), { size: 15 }),
-      text([30, -106], pause, { align: 'end', size: 15, tone: 'waiting' }),
+      text([30, -106], pause, { align: 'end', size: 15, tone: 'fault' }),
       glyph([-6, 70], 'pizza', 34, { count: Math.min(2, pizzas.length), alt: '' }),
       text([-6, 102], formatCount(pizzas.length, 'pizza'), { tone: mark(pizzas, 'stored'), size: 15 }),
     ];

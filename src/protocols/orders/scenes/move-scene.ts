@@ -90,7 +90,7 @@ function drawStreet(run: SceneRun, node: string): Mark[] {
   const [count, tone] = isClosed
     ? [
         formatCount(countMisdirected(history), 'order'),
-        mark(getRecorded(history, 'order misdirected'), 'waiting' as const),
+        mark(getRecorded(history, 'order misdirected'), 'failed' as const),
       ]
     : [formatCount(pizzas.length, 'pizza'), mark(pizzas, 'plain' as const)];
   return [
@@ -158,7 +158,7 @@ export const moveScene: Scene = {
     if (kind === 'order') return { text: 'order', tone: 'stored', size: 14 };
     return kind === 'confirmation'
       ? { glyph: 'pizza', size: 28 }
-      : { text: 'not here', tone: 'waiting', size: 14 };
+      : { text: 'not here', tone: 'failed', size: 14 };
   },
 
   describeEvent({ trigger, entries, getName }) {

@@ -47,8 +47,8 @@ function drawBubble(run: SceneRun, node: string, text: string | undefined, tone:
 
 function describeStatus(order: OrderHistory): readonly [string, SceneTone] {
   if (order.status === 'confirmed') return ['done', 'ok'];
-  if (isWaiting(order)) return ['waiting', 'plain'];
-  return [order.status === 'pending' ? 'forgot' : 'gave up', 'waiting'];
+  if (isWaiting(order)) return ['waiting', 'waiting'];
+  return [order.status === 'pending' ? 'forgot' : 'gave up', 'failed'];
 }
 
 function drawStatus({ mark }: SceneRun, order: OrderHistory, x: number, size: number): Mark {

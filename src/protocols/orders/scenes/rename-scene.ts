@@ -81,11 +81,12 @@ function drawDeadlines(run: SceneRun): Mark[] {
   const untilDrop = formatTimeLeft('kitchen', 'end dual read');
   const countdown = untilTimeout ? [`timeout in ${untilTimeout}`] : [];
   const phoneLines = orders.some(findTimeout) ? ['timed out'] : countdown;
+  const phoneTone = orders.some(findTimeout) ? 'failed' : 'waiting';
   const kitchenLine = untilDrop ? `Sam removes “address” in ${untilDrop}` : 'Sam has removed “address”';
   const look = { size: 15, tone: 'waiting' } as const;
   return [
     ...phoneLines.map((line) =>
-      createMarks(run, 'phone').text([-56, -52], line, { ...look, align: 'start' }),
+      createMarks(run, 'phone').text([-56, -52], line, { ...look, align: 'start', tone: phoneTone }),
     ),
     createMarks(run, 'kitchen').text([-56, 62], kitchenLine, { ...look, align: 'end' }),
   ];

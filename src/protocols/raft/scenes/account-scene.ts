@@ -145,7 +145,7 @@ function getClientLook(run: SceneRun, request: RequestRecord | undefined): reado
   if (!request) return ['calm', noCash];
   if (request.outcome !== 'ok')
     return isRefused(run, request.node)
-      ? ['annoyed', { text: 'refused', tone: 'waiting' }]
+      ? ['annoyed', { text: 'refused', tone: 'failed' }]
       : ['waiting', noCash];
   const answer = request.observation?.value ?? null;
   if (request.f === 'read')

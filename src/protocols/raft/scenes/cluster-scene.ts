@@ -30,7 +30,7 @@ function drawOutcome(run: SceneRun, request: RequestRecord): Token & { readonly 
   const { f, outcome, observation } = request;
   if (outcome === 'open') return { text: 'waiting', tone: run.mark(request, 'waiting') };
   if (outcome !== 'ok')
-    return { text: outcome === 'failed' ? 'failed' : 'no answer', tone: run.mark(request, 'waiting') };
+    return { text: outcome === 'failed' ? 'failed' : 'no answer', tone: run.mark(request, 'failed') };
   const text = f === 'read' ? shorten(formatValue(observation?.value ?? null)) : 'done';
   return { text, tone: run.mark(request, 'ok') };
 }
@@ -215,7 +215,7 @@ export const clusterScene: Scene = {
       case 'redirect':
         return { text: body.leader ? `ask ${body.leader}` : 'no leader', size: 14 };
       case 'rejection':
-        return word('error', 'waiting');
+        return word('error', 'failed');
       case 'RequestVote':
       case 'PreVote':
         return { text: kind === 'PreVote' ? 'pre-vote?' : 'vote?', tone: 'waiting', size: 14 };

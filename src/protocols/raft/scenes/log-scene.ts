@@ -32,7 +32,7 @@ function describeOutcome(request: RequestRecord | undefined): string {
 export function drawOutcome(run: SceneRun, request: RequestRecord): Token & { readonly text: string } {
   if (request.outcome === 'open') return { text: 'waiting', tone: 'waiting' };
   const text = describeOutcome(request);
-  if (request.outcome !== 'ok') return { text, tone: 'waiting' };
+  if (request.outcome !== 'ok') return { text, tone: 'failed' };
   const tone = run.mark(request, 'ok');
   if (request.f !== 'read') return { text, tone };
   return text === 'pizza' ? { text, glyph: 'pizza', tone } : { text: `read ${text}`, tone };
@@ -315,7 +315,7 @@ export const logScene: Scene = {
           : { text: `term ${last.term}`, tone: getTermTone(last.term), width: 52, height: 24, size: 14 };
       }
       case 'Appended':
-        return body.success ? { tone: 'ok', size: 10 } : { tone: 'waiting', look: 'outline', size: 11 };
+        return body.success ? { tone: 'ok', size: 10 } : { tone: 'plain', look: 'outline', size: 11 };
       default:
         return null;
     }

@@ -30,7 +30,7 @@ export function getCopy({ view }: SceneRun, replica: NodeView, initial: Json) {
 
 function describeCall({ hasEnded }: SceneRun, { f, value, outcome, observation }: OperationRecord): Phrase {
   if (outcome === 'open' && !hasEnded) return [f === 'read' ? 'reading…' : 'writing…', 'waiting'];
-  if (outcome !== 'ok') return [observation?.as === 'error' ? 'error' : 'no answer', 'waiting'];
+  if (outcome !== 'ok') return [observation?.as === 'error' ? 'error' : 'no answer', 'failed'];
   return [
     f === 'read' ? `read ${formatShort(observation?.value ?? null)}` : `wrote ${formatShort(value)}`,
     'ok',
@@ -105,7 +105,7 @@ export const drawRegisterMessage: Scene['drawMessage'] = (message) => {
   if (kind === 'stored') return { text: 'stored', tone: 'stored' };
   // A write begins with a query too.
   if (kind === 'query') return { text: 'query' };
-  if (kind === 'rejection') return { text: 'error', tone: 'waiting' };
+  if (kind === 'rejection') return { text: 'error', tone: 'failed' };
   if (kind === 'answer') return { text: formatShort(body.value), tone: 'ok', size: 18 };
   if ('cell' in body) {
     const text = formatShort(getLatestVersion(body.cell).value);

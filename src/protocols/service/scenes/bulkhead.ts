@@ -100,7 +100,7 @@ function drawCaller(run: SceneRun, node: string, name: string, glyph: 'pizza' | 
     drawText(node, at(node, 0, -31), getName(node), { size: 15 }),
     drawText(node, at(node, 0, 31), `${formatNumber(failed)} failed`, {
       size: 15,
-      tone: mark(calls, failed > 0 ? ('waiting' as const) : ('ok' as const)),
+      tone: mark(calls, failed > 0 ? ('failed' as const) : ('ok' as const)),
     }),
   ];
 }
@@ -129,7 +129,7 @@ export const bulkheadScene: Scene = {
       drawText('reviews', at('reviews', -2, -70), 'Reviews', { size: 15 }),
       drawText('reviews', at('reviews', -2, -51), formatDuration(workUs * heavyFactor), {
         size: 15,
-        tone: heavyFactor > 1 ? 'waiting' : 'plain',
+        tone: heavyFactor > 1 ? 'fault' : 'plain',
       }),
       drawNote('reviews', at('reviews', -2, -34), 'each'),
     ];

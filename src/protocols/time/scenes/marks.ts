@@ -62,7 +62,8 @@ export function describeWrite({ history }: SceneRun, client: string) {
   );
   if (!write) return null;
   const text = ANSWER_TEXTS[write.outcome] ?? 'no answer';
-  return { write, text, tone: write.outcome === 'ok' ? 'ok' : 'waiting' } as const;
+  const unconfirmedTone = write.outcome === 'open' ? 'waiting' : 'failed';
+  return { write, text, tone: write.outcome === 'ok' ? 'ok' : unconfirmedTone } as const;
 }
 
 export const drawStoreMessage: Scene['drawMessage'] = (message) => {
@@ -82,7 +83,7 @@ export const drawStoreMessage: Scene['drawMessage'] = (message) => {
     case 'done':
       return { text: 'done', tone: 'ok' };
     case 'rejected':
-      return { text: 'no', tone: 'waiting' };
+      return { text: 'no', tone: 'plain' };
     case 'read':
       return { text: 'read' };
     case 'value':
