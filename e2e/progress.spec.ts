@@ -80,7 +80,7 @@ test('starts a quiz and then its lesson again, and keeps the first answer', asyn
   });
 });
 
-test('the game warns in sight if storage is blocked, until that is dismissed', async ({ page }) => {
+test('the tour warns in sight if storage is blocked, until that is dismissed', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.addInitScript(() =>
     Object.defineProperty(window, 'localStorage', {
@@ -89,7 +89,7 @@ test('the game warns in sight if storage is blocked, until that is dismissed', a
       },
     }),
   );
-  await page.goto('play/');
+  await page.goto('tour/');
   const warning = page
     .locator('main [data-notice]')
     .filter({ hasText: 'does not let Faultline keep anything' });

@@ -126,15 +126,5 @@ export const core = [
   'starting-small',
 ];
 
-/**
- * The chapters of the game at `/play/`. Levels are puzzle ids, and each may bring at most one new idea or move.
- * `ending` is the page at `/play/<ending>/`, which builds on the chapter's last level.
- */
-export const game = [
-  { title: 'Payments', levels: ['pay-twice', 'beat-the-key', 'charge-once'], ending: 'finale' },
-  { title: 'The bank', levels: ['overdraw', 'majority', 'answer-bob'], ending: 'bank-finale' },
-  { title: 'Raft', levels: ['pick-the-leader', 'old-leader', 'both-leaders-pay'], ending: 'raft-finale' },
-];
-
 /** The Breaks that end the core's final test, as puzzle ids. No lesson or list shows them. */
 export const finalBreaks = ['lamp-back-on', 'forget-the-parcel'];

@@ -9,13 +9,6 @@ import * as z from 'zod/mini';
 /** The path from the project root. */
 export const COURSE_FILE = 'lessons/course.ts';
 
-const chapter = z.strictObject({
-  title: z.string(),
-  levels: z.array(z.string()).check(z.minLength(1)),
-  ending: z.string(),
-});
-export type Chapter = z.infer<typeof chapter>;
-
 const courseModule = z.object({
   parts: z.array(
     z.strictObject({
@@ -25,7 +18,6 @@ const courseModule = z.object({
   ),
   /** Defaults to all lessons. */
   core: z.optional(z.array(z.string())),
-  game: z.optional(z.array(chapter)),
   finalBreaks: z.optional(z.array(z.string())),
 });
 
@@ -36,7 +28,6 @@ interface Course {
   readonly slugs: readonly string[];
   /** The slugs of the core course, in reading order. */
   readonly core: readonly string[];
-  readonly game: readonly Chapter[];
   /** The ids of the puzzles that only the final test sets. */
   readonly finalBreaks: readonly string[];
 }
@@ -72,7 +63,7 @@ export function readCourse(root: string): Course {
       .map((slug) => `${COURSE_FILE} has '${slug}' in \`core\`, but in no part.`),
   ];
   if (problems.length > 0) throw new CourseError(problems.join('\n'));
-  return { parts, slugs, core, game: file.game ?? [], finalBreaks: file.finalBreaks ?? [] };
+  return { parts, slugs, core, finalBreaks: file.finalBreaks ?? [] };
 }
 
 /** Evaluates the file on each call. Node would cache an import, and the dev server must see every edit. */

@@ -13,7 +13,8 @@ export const listSandboxGoalIds = ({ switches }: Sandbox): string[] => [
 ];
 
 /** Plays are saved among the puzzles'. No puzzle's id has a slash, so no score counts them, and no goal's has a space. */
-export const getRoundKey = ({ replays }: Sandbox, { id }: Safeguard): string => `${replays}/round ${id}`;
+export const getRoundKey = ({ replays }: Pick<Sandbox, 'replays'>, { id }: Pick<Safeguard, 'id'>): string =>
+  `${replays}/round ${id}`;
 
 export const getFreePlayKey = ({ replays }: Sandbox): string => `${replays}/free play`;
 

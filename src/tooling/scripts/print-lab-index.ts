@@ -2,14 +2,13 @@
 
 import { basename, dirname } from 'node:path';
 import { loadRawContent } from '#/cli/load-content';
-import { readCourse } from '#/course/node/read-course';
 import { parseContent } from '#/course/parse-content';
 import { sortByPlacement } from '#/course/puzzles/placed-puzzles';
 import { rateDifficulty } from '#/course/puzzles/solution';
 import { protocolNames } from '#/protocols';
 import { loadProtocol } from '#/protocols/load-protocol';
 import type { LabIndex } from '../vite/lab-index';
-import { estimateChapterMinutes, estimatePracticeMinutes } from './playing-time';
+import { estimatePracticeMinutes, estimateTourTime } from './playing-time';
 
 const protocols: LabIndex['protocols'] = {};
 for (const name of protocolNames) {
@@ -41,14 +40,6 @@ for (const { slug, puzzles: own = [], files } of raw.lessons)
     puzzles.push({ id, replaces, lesson: slug, kind, title, concept, isOptional, par, difficulty });
   }
 
-const entries = raw.lessons.flatMap((lesson) => lesson.puzzles ?? []);
-const chapterMinutes = readCourse('.').game.map(({ levels }, i) =>
-  estimateChapterMinutes(
-    entries.filter(({ puzzle }) => levels.includes(puzzle.id)),
-    i === 0,
-  ),
-);
-
 const practiceMinutes = Object.fromEntries(
   raw.lessons.map((lesson) => [lesson.slug, estimatePracticeMinutes(lesson)]),
 );
@@ -58,7 +49,7 @@ console.log(
     protocols,
     scenarios,
     puzzles,
-    chapterMinutes,
+    tourTime: estimateTourTime(raw.lessons.flatMap((lesson) => lesson.puzzles ?? [])),
     practiceMinutes,
   } satisfies LabIndex),
 );

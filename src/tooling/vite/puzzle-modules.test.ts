@@ -12,23 +12,17 @@ const puzzle = {
 } as const;
 
 it.each([
-  ['an unknown level', [puzzle], ['loose'], "'loose' in `game`, but no puzzle"],
-  ['a repeated level', [puzzle], ['lose', 'lose'], "'lose' in `game` twice"],
-  ['an id that two puzzles share', [puzzle, puzzle], [], "Two puzzles have or replace the id 'lose'"],
+  ['an id that two puzzles share', [puzzle, puzzle], "Two puzzles have or replace the id 'lose'"],
   [
     'a retired id that is still in use',
     [puzzle, { ...puzzle, id: 'new', replaces: ['lose'] }],
-    [],
     "replace the id 'lose'",
   ],
-])('rejects %s', (_, puzzles, levels, message) => {
-  const game = [{ title: 'Notes', levels, ending: 'finale' }];
-  expect(() => generatePuzzleIndexModule(puzzles, game, [])).toThrow(message);
+])('rejects %s', (_, puzzles, message) => {
+  expect(() => generatePuzzleIndexModule(puzzles, [])).toThrow(message);
 });
 
 it('lists a final Break apart, and rejects an unknown one', () => {
-  expect(generatePuzzleIndexModule([puzzle], [], ['lose'])).toMatch(
-    /puzzles = \[\];\n.*finalBreaks = .*"lose"/,
-  );
-  expect(() => generatePuzzleIndexModule([puzzle], [], ['loose'])).toThrow('no Break has that id');
+  expect(generatePuzzleIndexModule([puzzle], ['lose'])).toMatch(/puzzles = \[\];\n.*finalBreaks = .*"lose"/);
+  expect(() => generatePuzzleIndexModule([puzzle], ['loose'])).toThrow('no Break has that id');
 });

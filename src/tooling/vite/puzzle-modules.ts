@@ -3,7 +3,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { listIds } from '../../course/grading/successors.ts';
-import { type Chapter, COURSE_FILE } from '../../course/node/read-course.ts';
+import { COURSE_FILE } from '../../course/node/read-course.ts';
 import type { ListedPuzzle } from '../../course/puzzles/solution';
 import type { TermDefinitions } from '../../course/term-markup.ts';
 
@@ -21,15 +21,9 @@ export const listPuzzleFiles = (root: string, slug: string): string[] =>
  * @param finalIds The ids of the final test's Breaks, which are listed apart from the other puzzles.
  * @throws If two puzzles have or replace the same id, or a list repeats an id or has an unknown one.
  */
-export function generatePuzzleIndexModule(
-  all: readonly ListedPuzzle[],
-  chapters: readonly Chapter[],
-  finalIds: readonly string[],
-): string {
-  const game = chapters.flatMap(({ levels }) => levels);
+export function generatePuzzleIndexModule(all: readonly ListedPuzzle[], finalIds: readonly string[]): string {
   const puzzles = all.filter(({ id }) => !finalIds.includes(id));
   const findBreak = (id: string) => all.find((puzzle) => puzzle.id === id && puzzle.kind === 'break');
-  const ids = puzzles.map(({ id }) => id);
   const listRepeats = (list: readonly string[]) => list.filter((id, i) => list.indexOf(id) < i);
   const problems = [
     ...listRepeats(all.flatMap(listIds)).map(
@@ -39,17 +33,11 @@ export function generatePuzzleIndexModule(
     ...finalIds
       .filter((id) => !findBreak(id))
       .map((id) => `${COURSE_FILE} has '${id}' in \`finalBreaks\`, but no Break has that id.`),
-    ...listRepeats(game).map((id) => `${COURSE_FILE} has '${id}' in \`game\` twice.`),
-    ...game
-      .filter((id) => !ids.includes(id))
-      .map((id) => `${COURSE_FILE} has '${id}' in \`game\`, but no puzzle has that id.`),
   ];
   if (problems.length > 0) throw new Error(problems.join('\n'));
   return [
     `export const puzzles = ${JSON.stringify(puzzles)};`,
     `export const finalBreaks = ${JSON.stringify(finalIds.map(findBreak))};`,
-    `export const chapters = ${JSON.stringify(chapters)};`,
-    `export const levels = [${game.map((id) => `puzzles[${ids.indexOf(id)}]`)}];`,
   ].join('\n');
 }
 

@@ -33,7 +33,7 @@ const getIncidentFile = (id: string) => `${getIncidentPath(id)}preview.png`;
 
 /** Returns a page's image. A page without a run of its own has none. */
 export function findPreview(route: Route): LinkPreview | null {
-  if (route.page === 'home' || route.page === 'game' || route.page === 'course')
+  if (['home', 'tour', 'tourScreen', 'course'].includes(route.page))
     return { file: 'preview.png', alt: 'The home page asks “Is B down?”, above the five topics.' };
   if (route.page === 'puzzle')
     return { file: getPuzzleFile(route.id), alt: 'The puzzle’s system, before the first move.' };

@@ -5,6 +5,10 @@ declare module 'virtual:lessons' {
   export const parts: { title: string; lessons: ListedLesson[] }[];
   /** In course order. */
   export const lessons: ListedLesson[];
+  /** How long a beginner takes for the tour, rounded up to five, from `tooling/scripts/playing-time.ts`. */
+  export const tourMinutes: number;
+  /** The same for each stop, to the nearest minute. */
+  export const stopMinutes: number[];
 }
 
 declare module 'virtual:lesson-search' {
@@ -22,10 +26,6 @@ declare module 'virtual:lesson-puzzle-index' {
   export type ListedPuzzle = import('#/course/puzzles/solution').ListedPuzzle;
   /** In course order. */
   export const puzzles: ListedPuzzle[];
-  /** `game` in `lessons/course.ts`. */
-  export const chapters: { title: string; levels: string[]; ending: string }[];
-  /** The puzzles of the game, in its order. */
-  export const levels: ListedPuzzle[];
   /** The Breaks of the final test. They are not in `puzzles`. */
   export const finalBreaks: ListedPuzzle[];
 }
@@ -53,8 +53,6 @@ declare module 'virtual:lesson-scenarios' {
 declare module 'virtual:lesson-lab-index' {
   /** `bugCount` is the number of a protocol's mutants. */
   export const protocols: { name: string; title: string; bugCount: number }[];
-  /** How long a beginner plays each chapter of the game, from `tooling/scripts/playing-time.ts`. */
-  export const chapterMinutes: number[];
   /** The scenarios that have a textbook name: those of the lessons in course order, then the others. */
   export const systems: {
     scenario: string;

@@ -4,6 +4,7 @@
  */
 
 import { useEffect, useState, useSyncExternalStore } from 'react';
+import type { SavedPlay } from '#/course/puzzles/solution';
 import { createSafeStorage } from '#/web/ui/safe-storage';
 import {
   getLessonProgress,
@@ -29,6 +30,10 @@ export function getProgressStore(): ProgressStore {
   }
   return instance;
 }
+
+/** Saves the play of a harder goal, a sandbox or the tour, which earns no credit. */
+export const saveUngradedPlay = (key: string, play: SavedPlay): void =>
+  getProgressStore().savePlay(key, play, { isWin: () => false, isUnaided: () => true });
 
 const subscribe = (listener: () => void) => getProgressStore().store.subscribe(listener);
 

@@ -400,7 +400,7 @@ describe('the timeline', () => {
     expect(page.container.querySelector('[data-handle]')).toBeNull();
   });
 
-  test('has no lanes in the game', () => {
+  test('has no lanes in the tour', () => {
     open(bank, { moves: ['cut A B'] }, { hasSlimTimeline: true });
     expect([readAll('fault-bar'), readAll('timeline-text')]).toEqual([['A–B cut'], []]);
   });

@@ -9,24 +9,12 @@ import {
   press,
   readParts,
 } from '#/web/ui/render.fixture';
-import { getProgress, openSite, readMain, readTitle, reload, visit } from './site.fixture';
+import { getProgress, openSite, readMain, reload, visit } from './site.fixture';
 
 const getSaved = () => getProgress().puzzles['pay-twice'];
 const deliverCharges = () => clickButtons('Deliver “charge', 'Deliver “charge');
 
-test('the game’s opening shows both causes of a silence, and leads to the first level', async () => {
-  await openSite('/play/');
-  clickButtons('Pay $10');
-  expect(getElement('[data-part=stage]').closest('[inert][aria-hidden=true]')).not.toBeNull();
-  clickButtons('Pay again');
-  expect(readMain()).toContain('$20 charged');
-  clickButtons('Could I have known?');
-  expect(readMain()).not.toContain('$20 charged');
-  clickButtons('Now you are the network');
-  await expect.poll(readTitle).toBe('Make the customer pay twice');
-});
-
-test('a play outlasts a reload, and its win counts in the list, the game and its ending', async () => {
+test('a play outlasts a reload, and its win counts in the list', async () => {
   await openSite('/play/pay-twice/');
   clickButtons('Wait', 'Deliver “charge', 'Deliver the receipt', 'Undo', 'Undo');
   await reload();
@@ -35,14 +23,6 @@ test('a play outlasts a reload, and its win counts in the list, the game and its
   expect(getSaved()?.credit.mark).toBe('unaided');
   await visit('/puzzles/');
   expect(readMain()).toMatch(/\D1 of \d+ solved/);
-  await visit('/play/');
-  expect(findButton('Continue with level 2')?.getAttribute('href')).toContain('beat-the-key');
-  await visit('/play/end/');
-  expect(readMain()).toContain('You solved 1 of 9 levels, 1 unaided');
-  clickButtons('Play again');
-  await expect.poll(() => findButton('Pay $10')).toBeDefined();
-  expect(findButton('Continue with level 2')).toBeUndefined();
-  expect(getSaved()).toMatchObject({ moves: [], credit: { mark: 'unaided' } });
 });
 
 test('a win after Show me is marked to revisit', async () => {

@@ -1,9 +1,9 @@
 import { getProgressId } from '#/course/dares/dare';
 import { PREPARED_DARES } from '#/course/dares/prepared-dares';
 import { getPreparedDarePath } from '#/web/cards/dare/dare-link';
-import { MarkedLink } from '#/web/pages/puzzles/PuzzleLink';
 import { emptyProgress, getPuzzleMark, useAllProgress } from '#/web/progress';
 import styles from './DareList.module.css';
+import { MarkedLink } from './MarkedLink';
 
 /** The prepared dares as list items, with the learner's marks. */
 export function DareItems() {

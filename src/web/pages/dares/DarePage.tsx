@@ -3,8 +3,8 @@ import type { Dare } from '#/course/dares/dare';
 import { type LoadedDare, loadDare } from '#/course/dares/dare-play';
 import { PREPARED_DARES } from '#/course/dares/prepared-dares';
 import { getPreparedDarePath } from '#/web/cards/dare/dare-link';
-import { GameFrame } from '#/web/pages/puzzles/GameFrame';
 import { Link } from '#/web/router';
+import { DareFrame } from './DareFrame';
 import { SavedDare } from './SavedDare';
 
 export const findPreparedDare = (id: string) => PREPARED_DARES.find((dare) => dare.id === id);
@@ -17,8 +17,8 @@ export function DarePage({ dare }: { dare: Dare }) {
     ? { to: getPreparedDarePath(following), label: following.title }
     : { to: '/puzzles/', label: 'See all puzzles' };
   return (
-    <GameFrame filter={{ kind: 'dare' }} links={<Link to={next.to}>Skip</Link>}>
+    <DareFrame links={<Link to={next.to}>Skip</Link>}>
       <SavedDare loaded={loaded} darePath={getPreparedDarePath(dare)} next={next} />
-    </GameFrame>
+    </DareFrame>
   );
 }

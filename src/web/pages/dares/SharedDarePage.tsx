@@ -2,11 +2,11 @@
 
 import { useEffect, useState } from 'react';
 import { DARES_TITLE } from '#/course/dares/dare';
-import { GameFrame } from '#/web/pages/puzzles/GameFrame';
 import { RetiredPage } from '#/web/pages/retired/RetiredPage';
 import { useHash } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
 import { Notice } from '#/web/ui';
+import { DareFrame } from './DareFrame';
 import { DareList } from './DareList';
 import { type OpenedLink, openDareLink } from './open-dare-link';
 import { SavedDare } from './SavedDare';
@@ -20,12 +20,12 @@ export function SharedDarePage() {
   const link = settled?.hash === hash ? settled.link : undefined;
   if (typeof link === 'object' && 'isRetired' in link)
     return (
-      <GameFrame filter={{ kind: 'dare' }} links={null}>
+      <DareFrame>
         <RetiredPage kind="design" lesson="correct" exercise="design" />
-      </GameFrame>
+      </DareFrame>
     );
   return (
-    <GameFrame filter={{ kind: 'dare' }} links={null}>
+    <DareFrame>
       {typeof link === 'object' ? (
         <SavedDare {...link} />
       ) : (
@@ -39,6 +39,6 @@ export function SharedDarePage() {
           {hash && !link ? <p>Loading the cards…</p> : <DareList />}
         </>
       )}
-    </GameFrame>
+    </DareFrame>
   );
 }

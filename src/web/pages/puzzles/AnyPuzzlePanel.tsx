@@ -9,10 +9,9 @@ type Props = Omit<PuzzlePanelProps, 'loaded' | 'getShareUrl'> & { loaded: Loaded
 
 /** The panel for a puzzle of any kind, including a brief. It stores nothing. */
 export function AnyPuzzlePanel({ loaded, ...props }: Props) {
-  const { id, kind } = loaded.puzzle;
+  const { id } = loaded.puzzle;
   const getUrl = useSiteUrl();
-  // Without the filter, a level would open in the game, which has no harder goals.
-  const getShareUrl = (goalId?: string) => getUrl(`/play/${id}/${formatGoalQuery(goalId, { kind })}`);
+  const getShareUrl = (goalId?: string) => getUrl(`/play/${id}/${formatGoalQuery(goalId)}`);
   const panelProps = { ...props, getShareUrl };
   return loaded.module ? (
     <PuzzlePanel key={id} {...panelProps} loaded={loaded} />

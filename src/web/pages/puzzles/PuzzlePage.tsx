@@ -1,18 +1,24 @@
-/** One puzzle at its own address, which may be a level of the game. */
+/** One puzzle at its own address. */
 
 import type { ListedPuzzle } from 'virtual:lesson-puzzle-index';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { getHarderGoal } from '#/course/puzzles/harder-goal';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
+import { emptyProgress, getPuzzleMark, useAllProgress } from '#/web/progress';
 import { Link, useHash, useSearch } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { Notice } from '#/web/ui';
 import { AssignmentLink } from '../course/AssignmentLink';
-import { GameFrame } from './GameFrame';
+import { cacheLesson } from '../lesson/lesson-download';
 import { NextButton } from './NextButton';
-import { findActiveFilter, findNext, hasUnreadableSuffix } from './puzzle-order';
+import { getListPath, listPuzzles } from './puzzle-filter';
+import { findActiveFilter, findNext, getPuzzlePath, hasUnreadableSuffix } from './puzzle-order';
 import { SavedPuzzle } from './SavedPuzzle';
+import { SlimFrame } from './SlimFrame';
 import { useRemovedGoalNotice } from './use-goal-selection';
+
+/** The bar shows the group of this many puzzles that has the current one. */
+const DOT_COUNT = 3;
 
 interface Props {
   listed: ListedPuzzle;
@@ -28,6 +34,17 @@ export function PuzzlePage({ listed, loaded, isGuess }: Props) {
   const [isResultPending, setIsResultPending] = useState(false);
   const filter = findActiveFilter(listed, search);
   const next = findNext(listed, filter);
+  useEffect(() => cacheLesson(listed.lesson), [listed]);
+  const progress = useAllProgress() ?? emptyProgress;
+  const list = listPuzzles(filter);
+  const firstDot = list.indexOf(listed) - (list.indexOf(listed) % DOT_COUNT);
+  const dots = list.slice(firstDot, firstDot + DOT_COUNT).map((puzzle) => ({
+    to: getPuzzlePath(puzzle, filter),
+    name: puzzle.title,
+    // The mark would give the result away while a trial plays.
+    mark: isResultPending && puzzle === listed ? ('open' as const) : getPuzzleMark(progress, puzzle),
+    isCurrent: puzzle === listed,
+  }));
   const links = (
     <>
       <Link to={`/learn/${listed.lesson}/`}>Lesson</Link>
@@ -35,7 +52,12 @@ export function PuzzlePage({ listed, loaded, isGuess }: Props) {
     </>
   );
   return (
-    <GameFrame current={listed} filter={filter} isResultPending={isResultPending} links={links}>
+    <SlimFrame
+      label="Puzzles"
+      title={<Link to={getListPath(filter)}>Puzzles</Link>}
+      dots={dots}
+      links={links}
+    >
       {isDamaged && (
         <Notice tone="warning" isAnnounced>
           <p>
@@ -46,12 +68,11 @@ export function PuzzlePage({ listed, loaded, isGuess }: Props) {
       )}
       <SavedPuzzle
         loaded={loaded}
-        hasSlimTimeline={filter === undefined}
         onPendingChange={setIsResultPending}
         next={<NextButton {...next} />}
         renderTitle={(title) => <PageTitle>{title}</PageTitle>}
       />
       <AssignmentLink kind="puzzles" slug={listed.id} replaces={listed.replaces} />
-    </GameFrame>
+    </SlimFrame>
   );
 }

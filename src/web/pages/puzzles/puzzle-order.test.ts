@@ -1,41 +1,13 @@
-import { chapterMinutes } from 'virtual:lesson-lab-index';
-import { chapters, type ListedPuzzle, levels, puzzles } from 'virtual:lesson-puzzle-index';
+import { type ListedPuzzle, puzzles } from 'virtual:lesson-puzzle-index';
 import { expect, it } from 'vitest';
 import { matchRoute } from '#/web/router';
 import { listPuzzles, parseFilter, selectPreview } from './puzzle-filter';
-import {
-  findActiveFilter,
-  findNext,
-  findPuzzle,
-  findResumeIndex,
-  getChapterDestination,
-  getPuzzlePath,
-  hasUnreadableSuffix,
-} from './puzzle-order';
+import { findActiveFilter, findNext, findPuzzle, getPuzzlePath, hasUnreadableSuffix } from './puzzle-order';
 
 it('gives every puzzle an address that no other page has', () => {
   expect(puzzles.map((puzzle) => matchRoute(getPuzzlePath(puzzle).slice(1)))).toEqual(
     puzzles.map(({ id }) => ({ page: 'puzzle', id })),
   );
-});
-
-it('leads through each chapter to its own ending, and then on', () => {
-  expect(levels.map((level) => matchRoute(findNext(level).to.slice(1)))).toEqual(
-    chapters.flatMap((chapter, i) => [
-      ...chapter.levels.slice(1).map((id) => ({ page: 'puzzle', id })),
-      { page: ['finale', 'bankFinale', 'raftFinale'][i] },
-    ]),
-  );
-  expect(chapters.map((_, i) => getChapterDestination(i + 1).to)).toEqual([
-    '/play/overdraw/',
-    '/play/pick-the-leader/',
-    '/play/end/',
-  ]);
-});
-
-it('keeps the first chapter’s estimate under the ten minutes that the README states', () => {
-  expect(chapterMinutes).toHaveLength(chapters.length);
-  expect(chapterMinutes[0]).toBeLessThan(10);
 });
 
 /** Follows Next by its addresses alone, as after a reload. */
@@ -46,7 +18,7 @@ function followNext(path: string): ListedPuzzle[] {
 }
 
 it.each(['?kind=brief', '?kind=break', '?topic=consensus', '?kind=defend&topic=clocks'])(
-  'leads through the whole list %s, also past levels of the game',
+  'leads through the whole list %s',
   (search) => {
     const list = listPuzzles(parseFilter(search));
     expect(list.length).toBeGreaterThan(1);
@@ -56,10 +28,7 @@ it.each(['?kind=brief', '?kind=break', '?topic=consensus', '?kind=defend&topic=c
 );
 
 it.each(['', '?kind=dare', '?kind=x&topic=%'])('leads to its own kind with the query "%s"', (search) => {
-  for (const puzzle of puzzles)
-    expect(findActiveFilter(puzzle, search)).toEqual(
-      levels.includes(puzzle) ? undefined : { kind: puzzle.kind },
-    );
+  for (const puzzle of puzzles) expect(findActiveFilter(puzzle, search)).toEqual({ kind: puzzle.kind });
 });
 
 it('starts the list with the briefs, easiest first', () => {
@@ -103,15 +72,6 @@ it.each([
   ['', '#s=%', true],
 ])('judges the query "%s" with the fragment "%s" unreadable: %s', (search, hash, expected) => {
   expect(hasUnreadableSuffix(search, hash)).toBe(expected);
-});
-
-it('resumes after the last level played, and not at one that was skipped', () => {
-  const untouched = { mark: 'open' as const, movedAtMs: 0 };
-  const solved = { mark: 'revisit' as const, movedAtMs: 1 };
-  expect(findResumeIndex([untouched, untouched])).toBeNull();
-  expect(findResumeIndex([untouched, solved, untouched])).toBe(2);
-  expect(findResumeIndex([{ mark: 'open' as const, movedAtMs: 2 }, solved])).toBe(0);
-  expect(findResumeIndex([solved, solved])).toBe(2);
 });
 
 it('leads a retired address to its successor', () => {

@@ -8,12 +8,9 @@ import { useToast } from '#/web/ui';
 /** A lesson's address may have it twice: for its opening, and for its sandbox. */
 const PARAMETER = 'goal';
 
-/**
- * Returns the query that opens a goal, with its `?`, or '' without a goal.
- * @param others Parameters that come before it.
- */
-export const formatGoalQuery = (goalId: string | undefined, others: Record<string, string> = {}): string =>
-  goalId === undefined ? '' : `?${new URLSearchParams({ ...others, [PARAMETER]: goalId })}`;
+/** Returns the query that opens a goal, with its `?`, or '' without a goal. */
+export const formatGoalQuery = (goalId: string | undefined): string =>
+  goalId === undefined ? '' : `?${new URLSearchParams({ [PARAMETER]: goalId })}`;
 
 /** Removes goals from the address, and adds one. */
 function replaceGoals(removedIds: readonly (string | undefined)[], addedId?: string): void {

@@ -1,0 +1,225 @@
+/**
+ * The tour: its stops, their screens and their words. Puzzles, rounds and incidents are the lessons' own, by id, and
+ * an unknown id fails the build. In every text, words between stars are bold. A text must be true after any win, and
+ * after Skip.
+ */
+
+import type { LiveControl } from '#/web/puzzle/puzzle-panel-props';
+
+export interface Idea {
+  readonly title: string;
+  readonly text: readonly string[];
+  readonly terms?: readonly (readonly [term: string, meaning: string])[];
+  /** The id of a Live puzzle. The picture is the end of the learner's win, or else of its solution. */
+  readonly still: string;
+}
+
+/** The id is the screen's address, `/tour/<id>/`, and must not give its answer away. */
+export type Screen = { readonly id: string } & (
+  | { readonly kind: 'puzzle'; readonly puzzle: string; readonly controls?: readonly LiveControl[] }
+  | { readonly kind: 'incident' }
+  | ({ readonly kind: 'idea' } & Idea)
+  /** A safeguard of the stop's lesson meets the learner's attack on that lesson's opening. */
+  | { readonly kind: 'round'; readonly safeguard: string; readonly goal: string; readonly prompt: string }
+  /** A hundred customers meet the designs of a brief, or the defences of a dilemma. */
+  | { readonly kind: 'shop' | 'bank'; readonly puzzle: string }
+);
+
+export interface Stop {
+  readonly id: string;
+  readonly name: string;
+  /** The slug of the lesson that says more. */
+  readonly lesson: string;
+  /** Leads from the stop before to the question that this one answers. */
+  readonly lead: string;
+  readonly question: string;
+  readonly screens: readonly Screen[];
+  /** Ends the stop, and is its entry on the last page. */
+  readonly conclusion: { readonly title: string; readonly text: string };
+}
+
+export const stops: readonly Stop[] = [
+  {
+    id: 'no-answer',
+    name: 'No answer',
+    lesson: 'neither',
+    lead: 'You have met the idea that runs through all six stops: *a machine knows only what has reached it.* From here on, you break things.',
+    question: 'What can one missing answer cost?',
+    screens: [
+      { kind: 'puzzle', id: 'pay-twice', puzzle: 'pay-twice' },
+      {
+        kind: 'idea',
+        id: 'silence',
+        title: 'Silence doesn’t mean failure',
+        text: [
+          'A function in your own program returns or throws. A call to another machine can also do neither. That is an *unknown outcome*.',
+          'So the caller *retries*, and the service must make that safe. Give every try of a payment the same ID, an *idempotency key*, and charge once for each key. Can you beat that?',
+        ],
+        still: 'pay-in-silence',
+      },
+      { kind: 'puzzle', id: 'beat-the-key', puzzle: 'beat-the-key' },
+      { kind: 'shop', id: 'pizzas', puzzle: 'charge-once' },
+    ],
+    conclusion: {
+      title: 'Retry, but make it safe',
+      text: 'A call can succeed, fail, or leave you not knowing. Retry it only if doing it twice does no harm.',
+    },
+  },
+  {
+    id: 'fallacies',
+    name: 'The fallacies',
+    lesson: 'network-is-reliable',
+    lead: 'The first shop assumed that every message arrives. That is one of eight famous false beliefs, the *fallacies of distributed computing*.',
+    question: 'Can you spot the others in an incident?',
+    screens: [
+      { kind: 'incident', id: 'slow-menu' },
+      { kind: 'incident', id: 'wrong-shop' },
+      { kind: 'incident', id: 'burnt-pizza' },
+    ],
+    conclusion: {
+      title: 'Your code has beliefs',
+      text: 'Code that works on your laptop can hide a false belief about the network. After an incident, ask which fallacy bit you.',
+    },
+  },
+  {
+    id: 'cap',
+    name: 'CAP',
+    lesson: 'cap',
+    lead: 'A single server can be far away, or gone. So we keep copies of its data on several, which talk over that same network.',
+    question: 'What if the copies can’t hear each other?',
+    screens: [
+      { kind: 'puzzle', id: 'rob-a-bank', puzzle: 'overdraw' },
+      { kind: 'puzzle', id: 'server-b', puzzle: 'answer-bob' },
+      {
+        kind: 'idea',
+        id: 'partition',
+        title: 'Refuse, or guess',
+        text: [
+          'Server B knows only what has reached it. While a *partition* cuts it off, “nothing has happened” and “I haven’t heard” look the same. The *CAP theorem* says that you then can’t have both of these:',
+        ],
+        terms: [
+          ['Consistency', 'Every answer is as if there were only one copy.'],
+          ['Availability', 'Every running server gives a real answer, not an error.'],
+        ],
+        still: 'rob-the-bank',
+      },
+      { kind: 'bank', id: 'queue', puzzle: 'answer-bob' },
+    ],
+    conclusion: {
+      title: 'A partition makes you choose',
+      text: 'A copy that is cut off from the majority must refuse, or risk a wrong answer. Choose for each kind of data.',
+    },
+  },
+  {
+    id: 'consistency',
+    name: 'Consistency',
+    lesson: 'spectrum',
+    lead: 'A bank may prefer to refuse. A chat would rather answer, even if its copies differ for a while.',
+    question: 'How much may copies disagree?',
+    screens: [
+      { kind: 'puzzle', id: 'dinner', puzzle: 'two-restaurants', controls: ['partition'] },
+      {
+        kind: 'idea',
+        id: 'four-models',
+        title: 'Four promises, from strong to weak',
+        text: ['A *consistency model* says which surprises can’t happen. You will choose one next.'],
+        terms: [
+          ['Linearizable', 'As if there were one copy: you see every write that finished before you asked.'],
+          ['Sequential', 'Everyone sees the same order, but some may see it late.'],
+          ['Causal', 'Nobody sees a reply before its question.'],
+          ['Eventual', 'The copies agree in the end, if the writing stops.'],
+        ],
+        still: 'two-restaurants',
+      },
+      { kind: 'puzzle', id: 'choose-a-model', puzzle: 'just-strong-enough' },
+    ],
+    conclusion: {
+      title: 'Take the weakest promise that is enough',
+      text: 'A stronger consistency model rules out more surprises, but can make your users wait for other servers.',
+    },
+  },
+  {
+    id: 'clocks',
+    name: 'Clocks',
+    lesson: 'clocks',
+    lead: 'To keep causes first, servers must track what each writer had seen. That is work, and every computer already has a clock.',
+    question: 'Why not just sort by time?',
+    screens: [
+      { kind: 'puzzle', id: 'lamp', puzzle: 'ignore-the-off', controls: ['slider'] },
+      {
+        kind: 'idea',
+        id: 'skew',
+        title: 'Each machine has its own time',
+        text: [
+          'If two clocks disagree, a newer write can look older. The rule *last writer wins* then throws it away, without an error. And clocks do disagree:',
+        ],
+        terms: [
+          ['They drift', 'An error of 0.001 % is almost a second per day.'],
+          ['Syncing is inexact', 'A time server’s answer travels for an unknown time.'],
+          ['They jump', 'A correction can set a clock back.'],
+        ],
+        still: 'ignore-the-off',
+      },
+      {
+        kind: 'round',
+        id: 'fix-the-lamp',
+        safeguard: 'versions',
+        goal: 'Let the replicas number the writes, instead of reading their clocks.',
+        prompt: 'B’s clock is still slow. Watch what B gives to Ann’s “off”.',
+      },
+    ],
+    conclusion: {
+      title: 'Count, instead of reading a clock',
+      text: 'Timestamps from two machines don’t prove which write came first. A version number puts a write after those that its server had heard of, but not after others.',
+    },
+  },
+  {
+    id: 'failures',
+    name: 'Failure modes',
+    lesson: 'cascading',
+    lead: 'A machine can still time its own wait. That is a *timeout*, and after it comes the retry from the first stop.',
+    question: 'What if every service retries at once?',
+    screens: [
+      { kind: 'puzzle', id: 'shop', puzzle: 'keep-the-shop-down', controls: ['crash'] },
+      {
+        kind: 'idea',
+        id: 'four-failures',
+        title: 'A failure can outlive its cause',
+        text: [
+          'The fault lasts 2 s. But callers that hear nothing retry, and their retries keep the queue full. That is the first of four ways to fail:',
+        ],
+        terms: [
+          ['Cascading failure', 'One part’s trouble spreads to the others.'],
+          ['Partial failure', 'Some parts are down, and slow looks just like dead.'],
+          ['Split brain', 'Both sides of a partition think that they are in charge.'],
+          ['Byzantine failure', 'A part still answers, but what it says is false.'],
+        ],
+        still: 'keep-the-shop-down',
+      },
+      {
+        kind: 'round',
+        id: 'fix-the-shop',
+        safeguard: 'budget',
+        goal: 'Give each service a retry budget: one retry for every ten requests.',
+        prompt: 'The fault is the same. Watch the database’s queue after it.',
+      },
+    ],
+    conclusion: {
+      title: 'To recover, ask for less',
+      text: 'Your own retries can keep a system down long after the fault has gone. Give them a budget.',
+    },
+  },
+];
+
+/** The last stop ends on this question, and the last page answers it. */
+export const ending = {
+  lead: 'You have broken a payment, a bank, a chat, a lamp and a shop. None of them needed a villain, only a machine that hadn’t heard.',
+  question: 'So what should you check in your own code?',
+  checks: [
+    ['What if no answer comes?', 'Set a timeout.'],
+    ['Is a retry safe?', 'Send an idempotency key.'],
+    ['Can retries pile up?', 'Give them a budget.'],
+    ['May the answer be out of date?', 'Choose a consistency model.'],
+    ['Does it compare two machines’ clocks?', 'Use versions instead.'],
+  ],
+} as const;

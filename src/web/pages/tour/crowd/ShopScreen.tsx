@@ -1,0 +1,91 @@
+/** A hundred customers pay on a network that loses messages: with a brief's first design, and then with its solution. */
+
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import type { LoadedBrief } from '#/course/puzzles/solution';
+import { Button, Switch } from '#/web/ui';
+import { useReducedMotion } from '#/web/ui/use-reduced-motion';
+import { StoryPanel } from '../StoryPanel';
+import { getScreenKey, saveWin } from '../tour-progress';
+import styles from './CrowdScreen.module.css';
+import { CUSTOMER_COUNT } from './crowd';
+import { describeShop } from './describe-shop';
+import { PercentSlider } from './PercentSlider';
+import { type Phase, ShopStage } from './ShopStage';
+import {
+  compileShops,
+  LOSS_STEP_PERCENT,
+  MAX_LOSS_PERCENT,
+  MAX_TRIES,
+  serveCustomers,
+} from './serve-customers';
+import { PRICE_DOLLARS } from './shop-timeline';
+
+const INTRODUCTION = {
+  title: `Now ${CUSTOMER_COUNT} customers, and no attacker`,
+  text: `Each wants a $${PRICE_DOLLARS} pizza, and their phone tries up to ${MAX_TRIES} times. Payments looks up the key, charges, and then saves the key, all in its own storage. Any message can get lost.`,
+};
+
+const PLAYING = {
+  title: 'The shop is open',
+  text: 'Requests go to Payments, and receipts come back. A cross marks a lost message. At the end, each customer gets a card statement.',
+};
+
+export function ShopScreen({ id, loaded, next }: { id: string; loaded: LoadedBrief; next: ReactNode }) {
+  const prefersReducedMotion = useReducedMotion();
+  const shops = useMemo(() => compileShops(loaded), [loaded]);
+  const [phase, setPhase] = useState<Phase>('ready');
+  const [lossPercent, setLossPercent] = useState(2 * LOSS_STEP_PERCENT);
+  const [isSafe, setIsSafe] = useState(false);
+  const before = useMemo(() => serveCustomers(shops.unsafe, lossPercent), [shops, lossPercent]);
+  const after = useMemo(() => serveCustomers(shops.safe, lossPercent), [shops, lossPercent]);
+  const customers = isSafe ? after : before;
+  const isDone = isSafe && phase === 'ended';
+  useEffect(() => {
+    if (isDone) void saveWin(getScreenKey(id));
+  }, [isDone, id]);
+
+  const play = () => setPhase(prefersReducedMotion ? 'ended' : 'playing');
+  function switchKey(isOn: boolean): void {
+    setIsSafe(isOn);
+    play();
+  }
+
+  const { title, text } = { ready: INTRODUCTION, playing: PLAYING, ended: describeShop(isSafe, customers) }[
+    phase
+  ];
+  const hasOpened = phase === 'ended' || isSafe;
+  const controls = (
+    <>
+      <PercentSlider
+        label="Messages lost"
+        value={lossPercent}
+        min={LOSS_STEP_PERCENT}
+        max={MAX_LOSS_PERCENT}
+        step={LOSS_STEP_PERCENT}
+        onChange={setLossPercent}
+      />
+      <div className={styles.choices}>
+        {hasOpened && (
+          <div className={styles.switch} data-next={!isSafe || undefined}>
+            <Switch label="Safe key" checked={isSafe} onChange={switchKey} />
+          </div>
+        )}
+        {phase === 'ready' && (
+          <Button variant="primary" onClick={play}>
+            Open the shop
+          </Button>
+        )}
+        {phase === 'playing' && <span />}
+        {phase === 'ended' && (isDone ? next : <span />)}
+      </div>
+    </>
+  );
+  return (
+    <StoryPanel
+      title={title}
+      stage={<ShopStage customers={customers} before={before} phase={phase} setPhase={setPhase} />}
+      feedback={<p className={styles.text}>{text}</p>}
+      controls={controls}
+    />
+  );
+}

@@ -1,0 +1,124 @@
+/** Loads what one page of the tour needs, and only that. */
+
+import type { ReactElement, ReactNode } from 'react';
+import type { LoadedBrief, LoadedPuzzle } from '#/course/puzzles/solution';
+import type { LivePuzzle, Puzzle } from '#/course/schema/puzzle';
+import { cacheLesson } from '#/web/pages/lesson/lesson-download';
+import { NextButton } from '#/web/pages/puzzles/NextButton';
+import { PageTitle } from '#/web/router/PageTitle';
+import type { Screen, Stop } from '../../../../lessons/tour';
+import { getListedPuzzle } from './tour-marks';
+import { findNextId, findStep, pageIds, steps } from './tour-order';
+import { getTourPath, MAP_ID, SUMMARY_ID } from './tour-progress';
+
+const renderTitle = (title: string) => <PageTitle>{title}</PageTitle>;
+
+/** @throws If there is no such puzzle, or it is of another kind. */
+async function loadTourPuzzle<Loaded extends LoadedPuzzle>(id: string, kind?: Puzzle['kind']) {
+  const { loadPuzzle } = await import('#/web/pages/puzzles/load-puzzles');
+  const loaded = await loadPuzzle(getListedPuzzle(id));
+  if (!loaded || (kind && loaded.puzzle.kind !== kind))
+    throw new Error(`lessons/tour.ts needs '${id}' to be a ${kind} puzzle.`);
+  return loaded as Loaded;
+}
+
+async function loadScreen(stop: Stop, screen: Screen, next: ReactNode): Promise<ReactElement> {
+  switch (screen.kind) {
+    case 'puzzle': {
+      const [{ SavedPuzzle }, loaded] = await Promise.all([
+        import('#/web/pages/puzzles/SavedPuzzle'),
+        loadTourPuzzle(screen.puzzle),
+      ]);
+      const { controls } = screen;
+      return (
+        <SavedPuzzle
+          loaded={loaded}
+          controls={controls}
+          next={next}
+          renderTitle={renderTitle}
+          hasSlimTimeline
+        />
+      );
+    }
+    case 'incident': {
+      const [{ IncidentPanel }, loaded] = await Promise.all([
+        import('#/web/pages/incidents/IncidentPanel'),
+        import('#/web/pages/incidents/load-incident').then(({ loadIncident }) => loadIncident(screen.id)),
+      ]);
+      return <IncidentPanel loaded={loaded} next={next} renderTitle={renderTitle} />;
+    }
+    case 'idea': {
+      const [{ IdeaScreen }, loaded] = await Promise.all([
+        import('./IdeaScreen'),
+        loadTourPuzzle<LoadedPuzzle<LivePuzzle>>(screen.still, 'live'),
+      ]);
+      return <IdeaScreen idea={screen} loaded={loaded} next={next} />;
+    }
+    case 'round': {
+      const [{ RoundScreen, createTourSafeguard }, loaded] = await Promise.all([
+        import('./RoundScreen'),
+        import('#/web/pages/puzzles/load-puzzles').then(({ loadSandbox }) => loadSandbox(stop.lesson)),
+      ]);
+      const safeguard = createTourSafeguard(loaded.sandbox, screen);
+      return <RoundScreen id={screen.id} loaded={loaded} safeguard={safeguard} next={next} />;
+    }
+    case 'shop': {
+      const [{ ShopScreen }, loaded] = await Promise.all([
+        import('./crowd/ShopScreen'),
+        loadTourPuzzle<LoadedBrief>(screen.puzzle, 'brief'),
+      ]);
+      return <ShopScreen id={screen.id} loaded={loaded} next={next} />;
+    }
+    case 'bank': {
+      const [{ BankScreen }, loaded] = await Promise.all([
+        import('./crowd/BankScreen'),
+        loadTourPuzzle(screen.puzzle, 'defend'),
+      ]);
+      return <BankScreen id={screen.id} loaded={loaded} next={next} />;
+    }
+  }
+}
+
+/**
+ * @param id Null for the opening. An unknown one loads the map, with a notice.
+ * @throws If `lessons/tour.ts` names something that no lesson has, or a chunk can't be fetched.
+ */
+export async function loadTourContent(id: string | null): Promise<ReactElement> {
+  if (id === null) {
+    const [{ OpeningScreen }, start] = await Promise.all([
+      import('./opening/OpeningScreen'),
+      import('./opening/opening').then(({ loadOpening }) => loadOpening()),
+    ]);
+    return <OpeningScreen start={start} />;
+  }
+  if (id === SUMMARY_ID) {
+    const { SummaryScreen } = await import('./SummaryScreen');
+    return <SummaryScreen />;
+  }
+  const step = findStep(id);
+  if (step?.screen) {
+    const next = <NextButton to={getTourPath(findNextId(id) ?? MAP_ID)} label="Continue" />;
+    return loadScreen(step.stop, step.screen, next);
+  }
+  const { MapScreen } = await import('./MapScreen');
+  return <MapScreen after={step?.stop} isFallback={!pageIds.includes(id)} />;
+}
+
+/** Keeps the whole tour for offline use. */
+async function cacheTour(): Promise<void> {
+  const { fallacies, incidents } = await import('../../../../lessons/incidents');
+  const slugs = steps.flatMap(({ stop, screen }) => {
+    if (screen?.kind === 'incident')
+      return incidents.filter(({ id }) => id === screen.id).map(({ fallacy }) => fallacies[fallacy].lesson);
+    if (screen?.kind === 'idea') return getListedPuzzle(screen.still).lesson;
+    return screen && 'puzzle' in screen ? getListedPuzzle(screen.puzzle).lesson : stop.lesson;
+  });
+  for (const slug of new Set(slugs)) cacheLesson(slug);
+}
+
+/** Downloads what the page after this one needs. If that fails, Continue tries again. */
+export function prefetchAfter(id: string | null): void {
+  const nextId = findNextId(id);
+  // The opening needs no lesson, and many visitors see only that.
+  Promise.all([nextId && loadTourContent(nextId), id !== null && cacheTour()]).catch(() => {});
+}

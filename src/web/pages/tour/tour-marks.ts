@@ -1,0 +1,41 @@
+/** What the learner has done in the tour. A win in a lesson counts here too. */
+
+import { puzzles } from 'virtual:lesson-puzzle-index';
+import { getRoundKey } from '#/course/puzzles/sandbox-keys';
+import { getIncidentMark } from '#/web/pages/incidents/incident-answers';
+import { getPuzzleMark, type Mark, type Progress } from '#/web/progress';
+import type { Screen, Stop } from '../../../../lessons/tour';
+import { getScreenKey, isWon } from './tour-progress';
+
+/** @throws If no lesson has a puzzle with this id. */
+export function getListedPuzzle(id: string) {
+  const listed = puzzles.find((puzzle) => puzzle.id === id);
+  if (!listed) throw new Error(`lessons/tour.ts names the puzzle '${id}', but no lesson has it.`);
+  return listed;
+}
+
+type Task = Exclude<Screen, { kind: 'idea' }>;
+
+/** Lists the screens in which the learner does something. */
+export const listTasks = ({ screens }: Stop): Task[] => screens.filter((screen) => screen.kind !== 'idea');
+
+export function getTaskMark(progress: Progress, stop: Stop, task: Task): Mark {
+  const toMark = (key: string) => (isWon(progress, key) ? 'unaided' : 'open');
+  switch (task.kind) {
+    case 'puzzle':
+      return getPuzzleMark(progress, getListedPuzzle(task.puzzle));
+    case 'incident':
+      return getIncidentMark(progress, task.id);
+    case 'round': {
+      const opening = puzzles.find(({ lesson, kind }) => lesson === stop.lesson && kind === 'live');
+      return toMark(getRoundKey({ replays: opening?.id ?? '' }, { id: task.safeguard }));
+    }
+    case 'shop':
+    case 'bank':
+      return toMark(getScreenKey(task.id));
+  }
+}
+
+/** False if one of its tasks was skipped. */
+export const isStopDone = (progress: Progress, stop: Stop): boolean =>
+  listTasks(stop).every((task) => getTaskMark(progress, stop, task) !== 'open');
