@@ -31,13 +31,13 @@ export const silentLoss = picture.timeline({
       { at: 4 * second, command: restart(node) },
     ],
   }),
-  bands: [{ text: 'down', tone: 'plain', from: 2 * second, until: 4 * second }],
+  bands: [{ text: 'down', tone: 'fault', from: 2 * second, until: 4 * second }],
   stepUs: 500 * ms,
   until: 12 * second,
   charts: [
     {
       title: 'Errors so far',
-      series: [{ count: { type: 'sent', kind: 'error' }, isCumulative: true, tone: 'waiting' }],
+      series: [{ count: { type: 'sent', kind: 'error' }, isCumulative: true, tone: 'failed' }],
     },
     { title: 'Paid, but no parcel', series: [{ getValue: countUnshipped, tone: 'harm' }] },
   ],

@@ -8,7 +8,6 @@ export const liveShop = {
   scenario: adapt(withoutNodes(scenario, 'train'), {
     params: { ...scenario.params, purchases: 30 },
     knobs: [...scenario.knobs, lossSlider],
-    scene: 'low-dashboard',
     stop: { atUs: 18 * second },
     playbackUsPerSecond: 1500 * ms,
   }),

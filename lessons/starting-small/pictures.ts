@@ -162,7 +162,7 @@ export const perDependency = picture.timeline({
   stepUs: WINDOW_US,
   until: 36 * second,
   charts: [
-    { title: 'Shop’s errors', series: [{ count: { type: 'sent', kind: 'error' }, tone: 'waiting' }] },
+    { title: 'Shop’s errors', series: [{ count: { type: 'sent', kind: 'error' }, tone: 'failed' }] },
     {
       title: 'Failed calls',
       unit: '%',

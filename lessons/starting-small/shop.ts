@@ -11,7 +11,7 @@ export const shop = adapt(withoutNodes(scenario, 'train'), {
 });
 
 export const liveShop = {
-  scenario: { ...shop, scene: 'low-incident', stop: { atUs: 18 * second } },
+  scenario: { ...shop, stop: { atUs: 18 * second } },
   /** Shows whether the answers come back when the fault ends, or only the number of waiting customers grows. */
   chart: {
     title: 'Answers',

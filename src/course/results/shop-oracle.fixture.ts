@@ -5,7 +5,7 @@ import type { SceneOracle } from './scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
   const { history, params, marks, isIncomplete } = run;
-  const { getTexts, getEffects, hasCrashed, hasLostDisk } = run;
+  const { getEffects, hasCrashed, hasLostDisk } = run;
   const getCustomers = (key: string) =>
     history.flatMap((item) =>
       item.type === 'persisted' && item.key === key ? (item.value as { from: string }).from : [],
@@ -22,7 +22,8 @@ const oracle: SceneOracle = (run) => {
     'got too many': countRepeats(parcels),
     'paid, no parcel': missing.length,
   };
-  const shown = marks.flatMap((mark) => ('text' in mark ? (mark.text ?? []) : [])).join('\n');
+  const texts = marks.flatMap((mark) => ('text' in mark ? (mark.text ?? []) : []));
+  const shown = texts.join('\n');
   const { timeouts, deduplicates, outbox } = params;
   const unsaved = missing.filter((customer) => !orders.includes(customer));
   const paidWithError = history.filter(
@@ -102,18 +103,21 @@ const oracle: SceneOracle = (run) => {
       deduplicates === true && countRepeats(charges) === 0,
     '*.': isCause,
   };
-  const checkGrids = () => [
+  const checkShelf = () => [
     shown.includes('no parcel') !== missing.length > 0 && 'is wrong about missing parcels',
     shown.includes('paid again') !== countRepeats(charges) > 0 && 'is wrong about repeated charges',
-    !getTexts('payments').includes(`${new Set(charges).size} paid`) && 'miscounts payments',
-    !getTexts('warehouse').includes(`${parcels.length} shipped`) && 'miscounts parcels',
+    !texts.includes(`${new Set(charges).size} paid`) && 'miscounts payments',
+    !texts.includes(`${parcels.length} shipped`) && 'miscounts parcels',
   ];
   const checkTotals = () => [
     shown.includes('The check passes') !== (charges.length === parcels.length) && 'is wrong about the check',
+    marks.filter((mark) => mark.type === 'glyph' && mark.glyph === 'parcel').length !== parcels.length &&
+      'draws the wrong number of parcels',
     ...['Ann', 'Ben'].flatMap((name, i) =>
       Object.entries({ charge: charges, parcel: parcels }).map(([noun, customers]) => {
         const count = customers.filter((customer) => customer === `customer ${i}`).length;
-        return !shown.includes(`${name}: ${count} ${noun}`) && `miscounts ${name}’s ${noun}s`;
+        const isSaid = marks.some(({ alt }) => alt?.startsWith(`${name}: ${count} ${noun}`));
+        return !isSaid && `miscounts ${name}’s ${noun}s`;
       }),
     ),
   ];
@@ -123,7 +127,7 @@ const oracle: SceneOracle = (run) => {
         ([text, n]) => Number(n) !== count && `says “${text}”`,
       ),
     ),
-    ...(shown.includes('The check') ? checkTotals() : checkGrids()),
+    ...(shown.includes('The check') ? checkTotals() : checkShelf()),
   ];
   // Each day has ten customers, and names only its worst harm.
   const checkDays = () =>

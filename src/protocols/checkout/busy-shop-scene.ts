@@ -1,8 +1,10 @@
-/** The scenes of the busy shop. Payments and the warehouse have one dot per customer, in the same position. */
+/** The scenes of the busy shop. On a shelf below it, each customer's parcel stands under their coin. */
 
-import type { Mark, NodePlace, Point, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
-import { getNodeState, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
+import { getCrowdMoods } from '#/engine/contracts/mood';
+import type { Mark, Point, QueueMark, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
+import { getNodeDisk, getNodeState, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
+import type { View } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import { type BusyShopState, getPurchaseTimerName } from './busy-shop';
 import {
@@ -14,210 +16,340 @@ import {
 } from './busy-shop-spec';
 import { formatCustomer } from './crowd';
 import { type CheckoutParams, DEFAULT_PARAMS } from './params';
-import type { Order } from './types';
+import { type CheckoutDisk, isSameOrder, type Order } from './types';
 
-const MAX_QUEUE_DOTS = 30;
-const GLYPHS = { order: 'user', charge: 'card', receipt: 'receipt', ship: 'mail' } as const;
+const GLYPHS = { order: 'mail', charge: 'card', receipt: 'receipt', ship: 'parcel' } as const;
+const CROWD = ['Cleo', 'Ann', 'Ben'];
+/** The crowd's moods follow this many of the latest customers. */
+const RECENT_CUSTOMERS = 6;
+const WORKERS = ['Raj', 'Kim', 'Dan', 'Ivy'];
+/** With more customers than columns, several share one. */
+export const SHELF = { left: 3, width: 414, columns: 30, coinY: 157, parcelY: 173, labelY: 197 };
+const PITCH = SHELF.width / SHELF.columns;
 
 /** Twice a normal charge. Only a longer wait is drawn, so that a healthy shop doesn't flicker. */
 const SLOW_CALL_US = 200_000;
 
-type Line = readonly [text: string, tone?: SceneTone | undefined];
+type TextOptions = Partial<Extract<Mark, { type: 'text' }>>;
 
-/** Draws a node's name, with one line below it. */
-const drawLabels = (run: SceneRun, node: string, [text, tone]: Line): Mark[] => [
-  {
-    type: 'text',
-    node,
-    at: run.at(node, 0, -9),
-    text: run.getName(node),
-    size: 16,
-  },
-  { type: 'text', node, at: run.at(node, 0, 10), text, tone, size: 15 },
-];
+/** Draws nothing without a text. */
+const drawLabel = (at: Point, text: string | false, options?: TextOptions): Mark[] =>
+  text ? [{ type: 'text', at, text, size: 15, ...options }] : [];
 
-function drawCrowd(run: SceneRun, node: string, { involved }: Report): Mark[] {
-  const requests = run.history.requests.filter((request) => request.node === node);
-  const unanswered = [...new Set([...involved.timedOut, ...involved.unanswered])].filter(
-    (request) => request.node === node && request.outcome !== 'ok' && request.outcome !== 'failed',
+const getShop = (view: View) => getRoleNodes(view, 'store')[0];
+
+/** Returns whether a message about an order was lost on its way to or from a service. No node knows this. */
+function hasLostMessage({ getRecentEntries, now }: SceneRun, service: string, order: Order): boolean {
+  const sent = new Set<string>();
+  for (const entry of getRecentEntries(now)) {
+    if (entry.type !== 'sent' && entry.type !== 'dropped') continue;
+    if (entry.from !== service && entry.to !== service) continue;
+    const key = `${entry.kind} ${entry.nth}`;
+    if (entry.type === 'sent' && isSameOrder(entry.body as Order, order)) sent.add(key);
+    if (entry.type === 'dropped' && sent.has(key)) return true;
+  }
+  return false;
+}
+
+/** Lists the calls for which a worker has waited unusually long. */
+function listSlowCalls(run: SceneRun) {
+  const shop = getShop(run.view);
+  const { chargeUs } = getRunParams<CheckoutParams>(run.view);
+  return Object.values(getNodeState<BusyShopState>(shop)?.purchases ?? {}).flatMap(
+    ({ id, customer, step, order }) => {
+      const timer = shop?.timers.find(({ name }) => name === getPurchaseTimerName(id));
+      const isSlow = !timer || run.now - timer.setAt > Math.max(SLOW_CALL_US, 3 * chargeUs);
+      if (!customer || !isSlow) return [];
+      const service = step === 'paying' ? 'payments' : 'warehouse';
+      return { service, order };
+    },
   );
-  const count = (outcome: string) => requests.filter((request) => request.outcome === outcome).length;
-  if (unanswered.length > 0)
-    return drawLabels(run, node, [`${unanswered.length} no answer`, run.mark(unanswered, 'waiting')]);
-  if (count('failed') > 0) return drawLabels(run, node, [formatCount(count('failed'), 'error'), 'waiting']);
-  return drawLabels(run, node, [`${count('ok')} got “ok”`, 'ok']);
 }
 
-/** Draws the shop's name and its workers, of which some may be blocked. */
-export function drawWorkers(run: SceneRun, { involved }: Report): Mark[] {
-  const { at, view, now } = run;
-  const node = 'shop';
-  const [shop] = getRoleNodes(view, 'store');
-  const { workers, timeouts, chargeUs } = getRunParams<CheckoutParams>(view);
-  const { purchases = {} } = getNodeState<BusyShopState>(shop) ?? {};
-  const isBlocked = (id: number) => {
-    const timer = shop?.timers.find(({ name }) => name === getPurchaseTimerName(id));
-    return !timer || (!timeouts && now - timer.setAt > Math.max(SLOW_CALL_US, 3 * chargeUs));
-  };
-  const blocked = Object.values(purchases).filter(({ id, customer }) => customer && isBlocked(id)).length;
-  const tone = blocked >= workers ? run.mark(involved.unanswered, 'waiting' as const) : 'waiting';
-  const size = 25;
+function drawCustomers(run: SceneRun, { involved, errors }: Report): Mark[] {
+  const { at, now, history } = run;
+  const node = 'customers';
+  const recent = history.requests
+    .filter(({ outcome, startedAt }) => outcome !== 'open' || now - startedAt > DEFAULT_PARAMS.timeoutUs)
+    .slice(-RECENT_CUSTOMERS);
+  const count = (outcome: string) => recent.filter((request) => request.outcome === outcome).length;
+  const moods = getCrowdMoods(CROWD.length, {
+    pleased: count('ok'),
+    annoyed: count('failed'),
+    waiting: count('open'),
+  });
+  const unanswered = [...new Set([...involved.timedOut, ...involved.unanswered])].filter(
+    ({ outcome }) => outcome !== 'ok' && outcome !== 'failed',
+  );
+  function describe(): readonly [string | false, SceneTone] {
+    const { answered } = history.counts;
+    if (unanswered.length > 0) return [`${unanswered.length} no answer`, run.mark(unanswered, 'waiting')];
+    return errors > 0
+      ? [formatCount(errors, 'error'), 'failed']
+      : [answered > 0 && `${answered} got “ok”`, 'ok'];
+  }
+  const [text, tone] = describe();
   return [
-    { type: 'text', node, at: at(node, 0, -24), text: run.getName(node), size: 16 },
-    ...Array.from({ length: workers }, (_, i): Mark => {
-      const place = at(node, (i - (workers - 1) / 2) * size, 0);
-      return { type: 'glyph', node, at: place, glyph: 'user', size, tone: i < blocked ? tone : 'plain' };
-    }),
-    {
-      type: 'text',
-      node,
-      at: at(node, 0, 24),
-      size: 14,
-      ...(blocked > 0
-        ? { text: `${blocked} of ${workers} blocked`, tone }
-        : { text: `${workers} workers`, isLight: true }),
-    },
+    ...CROWD.map(
+      (name, i): Mark => ({
+        type: 'person',
+        node,
+        at: at(node, 31 * (i - 1)),
+        name,
+        mood: moods[i] ?? 'calm',
+        size: 40,
+      }),
+    ),
+    ...drawLabel(at(node, 0, 32), run.getName(node), { node }),
+    ...drawLabel(at(node, 0, 49), text, { node, tone }),
+    ...getRoleNodes(run.view, 'crowd')
+      .slice(1)
+      .flatMap(({ id }): Mark[] => [
+        { type: 'glyph', node: id, at: at(id), glyph: 'train', size: 32 },
+        ...drawLabel(at(id, 18, -8), run.getName(id), { node: id, align: 'start' }),
+      ]),
   ];
 }
 
-function drawQueue({ at, view }: SceneRun): Mark[] {
+/** Draws the shop's queue and its workers. In front of each who waits lies their call, crossed out if it was lost. */
+function drawWorkers(run: SceneRun, { involved }: Report): Mark[] {
+  const { at, view } = run;
   const node = 'shop';
-  const { queue = [] } = getNodeState<BusyShopState>(getRoleNodes(view, 'store')[0]) ?? {};
+  const { workers } = getRunParams<CheckoutParams>(view);
+  const { queue = [] } = getNodeState<BusyShopState>(getShop(view)) ?? {};
   const queued = new Set(queue.flatMap(({ kind, body }) => (kind === 'order' ? body.buyer : []))).size;
-  if (queued === 0) return [];
-  const pitch = 7;
-  return [
-    {
-      type: 'text',
+  const calls = listSlowCalls(run);
+  function drawWorker(name: string, i: number): Mark[] {
+    const call = calls[i];
+    const dx = 35 * i - 54;
+    const worker: Mark = {
+      type: 'person',
       node,
-      at: at(node, -100, -10),
-      size: 15,
-      text: `${queued} queued`,
-      tone: 'waiting',
-    },
-    {
-      type: 'dots',
-      node,
-      at: at(node, -132, 6),
-      size: pitch - 2,
-      step: [pitch, 0],
-      rows: { length: 10, step: [0, pitch] },
-      items: Array.from({ length: Math.min(MAX_QUEUE_DOTS, queued) }, () => ({ tone: 'waiting' })),
-    },
-  ];
-}
-
-/** Counts the messages that a link has lost. No node knows this. */
-function drawLosses({ getRecentEntries, now }: SceneRun, node: string, at: Point): Mark[] {
-  const count = getRecentEntries(now).filter(
-    (entry) => entry.type === 'dropped' && (entry.from === node || entry.to === node),
-  ).length;
-  const text = `${count} lost`;
-  return count > 0 ? [{ type: 'token', at, text, size: 14, look: 'ghost', tone: 'plain' }] : [];
-}
-
-function formatOverpaid(chargedTwice: number, wrongAmount: number): string {
-  if (chargedTwice > 0) return `${chargedTwice} paid again`;
-  if (wrongAmount > 0) return `${wrongAmount} overpaid`;
-  return '';
-}
-
-const getGrid = (node: string, purchases: number) => ({
-  ...(purchases > 30 ? { columns: 18, pitch: 7 } : { columns: 10, pitch: 11.5 }),
-  ...(node === 'payments' ? { gridY: 26, noteY: 10 } : { gridY: 200, noteY: 243 }),
-});
-const getLowGrid = ([, y]: Point) => ({ columns: 15, pitch: 7, gridY: y + 35, noteY: y + 56 });
-
-/** Draws what happened to each customer's money and parcel. That outlasts a crash, so it doesn't fade. */
-function drawLedgers(run: SceneRun, report: Report, isLow: boolean): Mark[] {
-  const { at, mark, view, history, hasEnded } = run;
-  const { chargedTwice, wrongAmount, doubleParcels, involved } = report;
-  const pending = hasEnded ? new Set() : getPendingCustomers(view);
-  const unshipped = involved.unshipped.filter(({ value }) => !pending.has(value.from));
-  const toCustomers = (effects: readonly { readonly value: Order }[]) =>
-    new Set(effects.map(({ value }) => value.from));
-  const missing = toCustomers(unshipped);
-  const missingTone = mark(unshipped, 'waiting' as const);
-
-  function drawGrid(
-    node: string,
-    key: string,
-    wrong: typeof involved.repeatedParcels,
-    [text, tone]: Line,
-  ): Mark[] {
-    const [done, harmed] = [toCustomers(getEffects<Order>(history, key)), toCustomers(wrong)];
-    const wrongTone = mark(wrong, 'waiting' as const);
-    const { purchases } = getRunParams<CheckoutParams>(view);
-    const { columns, pitch, gridY, noteY } = isLow ? getLowGrid(at(node)) : getGrid(node, purchases);
-    const items = Array.from({ length: purchases }, (_, buyer) => {
-      const customer = formatCustomer(buyer);
-      if (done.has(customer)) return { tone: harmed.has(customer) ? wrongTone : ('ok' as const) };
-      return missing.has(customer)
-        ? { tone: missingTone, look: 'outline' as const }
-        : { look: 'tint' as const };
-    });
-    const rows = { length: columns, step: [0, pitch] } as const;
-    const middle = at(node)[0] - 4;
-    const corner: Point = [middle - ((rows.length - 1) * pitch) / 2, gridY];
-    const note: Mark = {
-      type: 'text',
-      at: [middle, noteY],
-      text,
-      tone,
-      size: 15,
+      at: at(node, dx, -6),
+      name,
+      mood: call ? 'waiting' : 'calm',
+      size: 40,
+      alt: '',
     };
+    if (!call) return [worker];
+    const glyph = call.service === 'payments' ? GLYPHS.charge : GLYPHS.ship;
+    const isLost = hasLostMessage(run, call.service, call.order);
+    const alt = `a worker waits for ${run.getName(call.service)}${isLost ? ', but a message was lost' : ''}`;
     return [
-      { type: 'dots', at: corner, items, size: pitch - 1.5, step: [pitch, 0], rows },
-      ...(text ? [note] : []),
+      worker,
+      { type: 'glyph', node, at: at(node, dx - 2, 29), glyph, size: 24, alt },
+      ...(isLost
+        ? [
+            {
+              type: 'glyph',
+              node,
+              at: at(node, dx + 8, 32),
+              glyph: 'cross',
+              size: 17,
+              tone: 'fault',
+            } as const,
+          ]
+        : []),
     ];
   }
+  const tone = calls.length >= workers ? run.mark(involved.unanswered, 'waiting' as const) : 'waiting';
+  const text = calls.length > 0 ? `${calls.length} of ${workers} waiting` : formatCount(workers, 'worker');
+  return [
+    ...[-38, 38].map(
+      (dx): Mark => ({ type: 'glyph', node, at: at(node, dx, -7), glyph: 'awning', size: 76 }),
+    ),
+    ...WORKERS.slice(0, workers).flatMap(drawWorker),
+    { type: 'token', node, at: at(node, 0, 15), width: 150, height: 4, look: 'solid' },
+    ...drawLabel(at(node, 0, calls.length > 0 ? 53 : 29), `Shop: ${text}`, {
+      node,
+      tone: calls.length > 0 ? tone : undefined,
+    }),
+    ...(queued > 0
+      ? [
+          {
+            type: 'glyph',
+            node,
+            at: at(node, -96, -32),
+            glyph: GLYPHS.order,
+            size: 26,
+            count: queued,
+          } as const,
+        ]
+      : []),
+    ...drawLabel(at(node, -113, -34), queued > 0 && `${queued} queued`, {
+      node,
+      align: 'end',
+      tone: 'waiting',
+    }),
+  ];
+}
 
-  const lostRecords = report.lostOrders + report.lostCharges;
-  const erased: Mark = {
-    type: 'text',
-    at: [182, 32],
-    size: 15,
-    text: `${formatCount(lostRecords, 'record')} lost`,
-    tone: mark(involved.erased, 'waiting'),
-  };
-  const overpaid = formatOverpaid(chargedTwice, wrongAmount);
-  function describeParcels(): Line {
-    if (missing.size > 0) return [`${missing.size} paid, no parcel`, missingTone];
-    if (doubleParcels > 0)
-      return [`${doubleParcels} got too many`, mark(involved.repeatedParcels, 'waiting')];
-    const late = toCustomers(involved.unshipped.filter((charge) => run.now - charge.at > SLOW_CALL_US));
-    const count = getOutbox(view).filter(({ from }) => late.has(from)).length;
-    return [count > 0 ? `${count} in the outbox` : '', 'waiting'];
+function drawService(run: SceneRun, node: string, glyph: 'card' | 'parcel'): Mark[] {
+  const { at, view, history } = run;
+  const isRunning = view.nodes.some(({ id, status }) => id === node && status === 'running');
+  // That the fault is over is what makes a stopped shop surprising.
+  const isBack =
+    isRunning &&
+    !getRunParams<CheckoutParams>(view).timeouts &&
+    history.outages.some((outage) => outage.node === node) &&
+    listSlowCalls(run).some(({ service }) => service === node);
+  const options: TextOptions = { node, size: 14, ...(isBack && { tone: 'ok', isInverse: true }) };
+  const name = drawLabel(at(node, 0, isBack ? -9 : 12), run.getName(node), options);
+  if (!isBack) return [...name, { type: 'glyph', node, at: at(node, 0, -8), glyph, size: 26 }];
+  return [
+    { type: 'body', node, tone: 'ok', isSolid: true },
+    ...name,
+    ...drawLabel(at(node, 0, 9), 'up again', options),
+  ];
+}
+
+/** Returns the position of each column of the shelf that has one of these orders. */
+function listColumns(view: View, orders: readonly Order[]): readonly number[] {
+  const { purchases } = getRunParams<CheckoutParams>(view);
+  const customers = new Set(orders.map(({ from }) => from));
+  const perColumn = Math.ceil(purchases / SHELF.columns);
+  const buyers = Array.from({ length: purchases }, (_, buyer) => buyer).filter((buyer) =>
+    customers.has(formatCustomer(buyer)),
+  );
+  return [...new Set(buyers.map((buyer) => SHELF.left + PITCH * (Math.floor(buyer / perColumn) + 0.5)))];
+}
+
+/** Draws the coins and parcels. A column has no parcel while one of its customers has paid for nothing. */
+function drawPurchases({ view }: SceneRun): QueueMark[] {
+  const { charges = [] } = getNodeDisk<CheckoutDisk>(getRoleNodes(view, 'payments')[0]);
+  const { parcels = [] } = getNodeDisk<CheckoutDisk>(getRoleNodes(view, 'warehouse')[0]);
+  const shipped = new Set(parcels.map(({ from }) => from));
+  const gaps = listColumns(
+    view,
+    charges.filter(({ from }) => !shipped.has(from)),
+  );
+  const draw = (glyph: 'coin' | 'parcel', xs: readonly number[], y: number) =>
+    xs.map((x): QueueMark => ({ type: 'glyph', at: [x, y], glyph, size: 16 }));
+  return [
+    ...draw('coin', listColumns(view, charges), SHELF.coinY),
+    ...draw(
+      'parcel',
+      listColumns(view, parcels).filter((x) => !gaps.includes(x)),
+      SHELF.parcelY,
+    ),
+  ];
+}
+
+/** Returns the charges that no parcel will follow, as far as anyone can tell yet. */
+function listUnshipped({ view, hasEnded }: SceneRun, { involved }: Report) {
+  const pending = hasEnded ? new Set() : getPendingCustomers(view);
+  return involved.unshipped.filter(({ value }) => !pending.has(value.from));
+}
+
+/** Draws the shelf, with a cross for each missing parcel, and a red ground behind what is wrong or doubled. */
+function drawShelf(run: SceneRun, report: Report): Mark[] {
+  const { wrongCharges, repeatedParcels } = report.involved;
+  const unshipped = listUnshipped(run, report);
+  const getColumns = (effects: readonly { readonly value: Order }[]) =>
+    listColumns(
+      run.view,
+      effects.map(({ value }) => value),
+    );
+  const drawGround = (effects: typeof repeatedParcels, y: number) =>
+    getColumns(effects).map(
+      (x): Mark => ({
+        type: 'token',
+        at: [x, y],
+        width: PITCH + 2,
+        height: 20,
+        look: 'solid',
+        tone: run.mark(effects, 'failed' as const),
+      }),
+    );
+  return [
+    {
+      type: 'token',
+      at: [SHELF.left, SHELF.parcelY + 11],
+      align: 'start',
+      width: SHELF.width,
+      height: 5,
+      look: 'solid',
+    },
+    ...drawGround(wrongCharges, SHELF.coinY - 2),
+    ...drawGround(repeatedParcels, SHELF.parcelY),
+    ...getColumns(unshipped).map(
+      (x): Mark => ({
+        type: 'glyph',
+        at: [x, SHELF.parcelY],
+        glyph: 'cross',
+        size: 15,
+        tone: run.mark(unshipped, 'failed' as const),
+      }),
+    ),
+    // Free places, so that no flag stands where the coins and parcels will be.
+    {
+      type: 'dots',
+      at: [SHELF.left + 15, SHELF.coinY + 8],
+      items: [null, null],
+      size: 30,
+      step: [SHELF.width - 30, 0],
+    },
+  ];
+}
+
+/** Counts what happened to the customers' money and parcels. That outlasts a crash, so it doesn't fade. */
+function drawTotals(run: SceneRun, report: Report): Mark[] {
+  const { mark, view, history } = run;
+  const { chargedTwice, wrongAmount, doubleParcels, involved } = report;
+  const y = SHELF.labelY;
+  const countCustomers = (orders: readonly Order[]) => new Set(orders.map(({ from }) => from)).size;
+  function describeParcels(): readonly [string | false, SceneTone] {
+    const unshipped = listUnshipped(run, report);
+    const missing = countCustomers(unshipped.map(({ value }) => value));
+    if (missing > 0) return [`${missing} paid, no parcel`, mark(unshipped, 'failed')];
+    if (doubleParcels > 0) return [`${doubleParcels} got too many`, mark(involved.repeatedParcels, 'failed')];
+    const late = involved.unshipped.filter((charge) => run.now - charge.at > SLOW_CALL_US);
+    const count = getOutbox(view).filter(({ from }) => late.some(({ value }) => value.from === from)).length;
+    return [count > 0 && `${count} in the outbox`, 'waiting'];
   }
+  const [parcelText, parcelTone] = describeParcels();
+  const overpaid =
+    chargedTwice > 0 ? `${chargedTwice} paid again` : wrongAmount > 0 && `${wrongAmount} overpaid`;
+  const lostRecords = report.lostOrders + report.lostCharges;
   return [
-    ...drawLabels(run, 'payments', [`${report.paid} paid`, 'ok']),
-    ...(lostRecords > 0 ? [erased] : []),
-    ...drawGrid('payments', 'charges', involved.wrongCharges, [
-      overpaid,
-      mark(involved.wrongCharges, 'waiting'),
-    ]),
-    ...drawLabels(run, 'warehouse', [
-      `${getEffects(history, 'parcels').length} shipped`,
-      mark(involved.repeatedParcels, 'ok' as const),
-    ]),
-    ...drawGrid('warehouse', 'parcels', involved.repeatedParcels, describeParcels()),
+    { type: 'glyph', at: [11, y], glyph: 'coin', size: 16 },
+    ...drawLabel([21, y], `${report.paid} paid`, { align: 'start' }),
+    { type: 'glyph', at: [90, y], glyph: 'parcel', size: 16 },
+    ...drawLabel([100, y], `${getEffects(history, 'parcels').length} shipped`, { align: 'start' }),
+    ...drawLabel([238, y], overpaid, { tone: mark(involved.wrongCharges, 'failed') }),
+    ...drawLabel([417, y], parcelText, { align: 'end', tone: parcelTone }),
+    ...drawLabel([3, 32], lostRecords > 0 && `${formatCount(lostRecords, 'record')} lost`, {
+      align: 'start',
+      tone: mark(involved.erased, 'failed'),
+    }),
   ];
 }
 
-function drawDashboard({ errors, timeouts, hasAnswers }: Report, [x, y]: Point): Mark[] {
+/** Draws a screen on the shop's roof. */
+function drawDashboard({ at }: SceneRun, { errors, timeouts }: Report): Mark[] {
   const text = errors > 0 || timeouts === 0 ? formatCount(errors, 'error') : formatCount(timeouts, 'timeout');
-  const healthyTone = hasAnswers ? 'ok' : 'plain';
-  const tone = errors + timeouts > 0 ? 'waiting' : healthyTone;
-  const [width, height] = [112, 32];
+  const isGreen = errors + timeouts === 0;
+  const tone = isGreen ? 'ok' : 'failed';
   return [
-    { type: 'text', at: [x, y - height / 2 - 11], text: 'Dashboard', size: 15, isLight: true },
-    { type: 'token', at: [x, y], text, tone, look: 'solid', size: 17, width, height },
+    { type: 'token', at: at('shop', 0, -65), tone, look: 'solid', width: 140, height: 37 },
+    ...drawLabel(at('shop', 16, -74), 'Dashboard', { size: 14, tone, isInverse: true, isLight: true }),
+    ...drawLabel(at('shop', 16, -58), text, { size: 17, tone, isInverse: true }),
+    {
+      type: 'token',
+      at: at('shop', -50, -65),
+      glyph: isGreen ? 'tick' : 'cross',
+      tone,
+      look: 'outline',
+      size: 15,
+      width: 28,
+      height: 28,
+    },
   ];
 }
 
-/** Draws the check of each order's charges and parcels, if the team has `metrics`. */
+/** Draws the check of each order's charges and parcels, if the team has `metrics`, and no train needs its place. */
 function drawOrderCheck({ view, now }: SceneRun, { involved }: Report): Mark[] {
-  if (!getRunParams<CheckoutParams>(view).metrics) return [];
+  if (!getRunParams<CheckoutParams>(view).metrics || getRoleNodes(view, 'crowd').length > 1) return [];
   const { wrongCharges, repeatedParcels, unshipped } = involved;
   const pending = getPendingCustomers(view);
   const overdue = unshipped.filter(
@@ -228,112 +360,90 @@ function drawOrderCheck({ view, now }: SceneRun, { involved }: Report): Mark[] {
   return [
     {
       type: 'token',
-      at: [72, 172],
+      at: [132, 12],
+      align: 'end',
       text,
-      tone: hasFailed ? 'waiting' : 'ok',
+      tone: hasFailed ? 'failed' : 'ok',
       look: 'solid',
       size: 15,
-      height: 26,
+      height: 23,
     },
   ];
 }
 
-/** Lists the patterns that the shop has at the moment. */
-function drawPatterns({ view }: SceneRun): Mark[] {
+/** Lists the patterns that the shop has at the moment, above its roof. Waiting workers say that a timeout is missing. */
+export function drawPatterns(run: SceneRun): Mark[] {
+  const { at, view } = run;
   const { timeouts, deduplicates, tries, outbox, breaker } = getRunParams<CheckoutParams>(view);
-  const names = Object.entries({
-    timeout: timeouts,
-    key: deduplicates,
-    outbox,
-    breaker,
-  }).flatMap(([name, isOn]) => (isOn ? name : []));
-  const chip = { type: 'token', tone: 'stored', look: 'tint', size: 14, width: 63, height: 18 } as const;
-  const marks = names.map(
-    (text, i): Mark => ({ ...chip, at: [146 + 66 * (i % 2), 204 + 20 * Math.floor(i / 2)], text }),
-  );
-  if (timeouts && tries > 1)
-    marks.push({
-      ...chip,
-      at: [179, 204 + 20 * Math.ceil(names.length / 2)],
-      text: 'retry charges',
-      width: 129,
-    });
-  return marks;
-}
-
-/** Counts the orders that took more than the default timeout to reach the warehouse. */
-function drawLateOrders({ getRecentEntries, now }: SceneRun): Mark[] {
-  const sentAtUs = new Map<number, number>();
-  let count = 0;
-  for (const entry of getRecentEntries(now)) {
-    if (entry.type === 'sent' && entry.kind === 'ship') sentAtUs.set(entry.nth, entry.at);
-    if (entry.type !== 'delivered' || entry.kind !== 'ship') continue;
-    if (entry.at - (sentAtUs.get(entry.nth) ?? entry.at) > DEFAULT_PARAMS.timeoutUs) count++;
-  }
-  return count > 0
-    ? [{ type: 'token', at: [150, 181], text: `${count} late`, size: 14, look: 'ghost', tone: 'waiting' }]
-    : [];
-}
-
-const placeBox = (at: Point): NodePlace => ({ at, shape: 'box', size: [106, 46] });
-
-const FULL_LAYOUT: Pick<Scene, 'size' | 'place'> = {
-  size: [380, 254],
-  place: () => ({
-    customers: placeBox([55, 26]),
-    train: placeBox([55, 228]),
-    shop: { at: [140, 127], shape: 'box', size: [116, 76] },
-    payments: placeBox([318, 97]),
-    warehouse: placeBox([318, 166]),
-  }),
-};
-
-/** Leaves room for a chart. It fits 30 customers, and none on a train. */
-const LOW_LAYOUT: typeof FULL_LAYOUT = {
-  size: [430, 188],
-  place: () => ({
-    customers: placeBox([55, 26]),
-    shop: { at: [200, 104], shape: 'box', size: [116, 76] },
-    payments: placeBox([368, 26]),
-    warehouse: placeBox([368, 122]),
-  }),
-};
-
-function createScene(
-  layout: typeof FULL_LAYOUT,
-  drawPanel: (run: SceneRun, report: Report) => Mark[],
-): Scene {
-  const isLow = layout === LOW_LAYOUT;
-  return {
-    ...layout,
-    sampleEvery: 1,
-    draw(run) {
-      const report = createReport(run.history);
-      return [
-        ...getRoleNodes(run.view, 'crowd').flatMap(({ id }) => drawCrowd(run, id, report)),
-        ...drawWorkers(run, report),
-        ...drawQueue(run),
-        ...drawLedgers(run, report, isLow),
-        ...(isLow
-          ? []
-          : [...drawLosses(run, 'payments', [216, 64]), ...drawLosses(run, 'warehouse', [222, 181])]),
-        ...drawPanel(run, report),
-      ];
+  const join = (patterns: Record<string, boolean>) =>
+    Object.keys(patterns)
+      .filter((name) => patterns[name])
+      .join(', ');
+  const others = join({ key: deduplicates, outbox, breaker });
+  const marks = drawLabel(at('shop', 0, -76), others, { tone: 'stored', size: 14 });
+  if (timeouts)
+    return [
+      ...marks,
+      ...drawLabel(at('shop', 0, -58), join({ timeout: true, 'retry charges': tries > 1 }), {
+        tone: 'stored',
+        size: 14,
+      }),
+    ];
+  if (listSlowCalls(run).length === 0) return marks;
+  const height = others ? 20 : 30;
+  return [
+    ...marks,
+    {
+      type: 'token',
+      node: 'shop',
+      at: at('shop', 0, -48 - height / 2),
+      glyph: 'hourglass',
+      text: 'no timeout',
+      tone: 'waiting',
+      look: 'solid',
+      size: others ? 14 : 17,
+      height,
     },
-    drawMessage({ kind }) {
-      if (kind in GLYPHS) return { glyph: GLYPHS[kind as keyof typeof GLYPHS], size: 21, tone: 'stored' };
-      return kind === 'error' || kind === 'rejection' ? { text: '!', tone: 'waiting', size: 14 } : null;
-    },
-  };
+  ];
 }
 
-export const incidentScene = createScene(FULL_LAYOUT, (run) => [
+/** @param drawPanel Draws what a lesson adds to the shop and its shelf. */
+export const createShopScene = (drawPanel: (run: SceneRun, report: Report) => Mark[]): Scene => ({
+  size: [420, 206],
+  sampleEvery: 1,
+  streamWidth: 4,
+  maxBend: 14,
+  place: () => ({
+    customers: { at: [51, 84], shape: 'none', size: [100, 42] },
+    train: { at: [18, 18], shape: 'none', size: [34, 34] },
+    shop: { at: [208, 84], shape: 'box', size: [150, 84] },
+    payments: { at: [377, 25], shape: 'box', size: [82, 46] },
+    warehouse: { at: [377, 121], shape: 'box', size: [82, 46] },
+  }),
+  draw(run) {
+    const report = createReport(run.history);
+    return [
+      ...drawCustomers(run, report),
+      ...drawWorkers(run, report),
+      ...drawService(run, 'payments', 'card'),
+      ...drawService(run, 'warehouse', 'parcel'),
+      ...drawShelf(run, report),
+      ...drawPanel(run, report),
+    ];
+  },
+  drawQueues: drawPurchases,
+  drawMessage({ kind }) {
+    if (kind in GLYPHS) return { glyph: GLYPHS[kind as keyof typeof GLYPHS], size: 19 };
+    return kind === 'error' || kind === 'rejection' ? { tone: 'failed', size: 12 } : null;
+  },
+});
+
+export const incidentScene = createShopScene((run, report) => [
+  ...drawTotals(run, report),
   ...drawPatterns(run),
-  ...drawLateOrders(run),
 ]);
-export const dashboardScene = createScene(FULL_LAYOUT, (_, report) => drawDashboard(report, [176, 233]));
-export const lowIncidentScene = createScene(LOW_LAYOUT, () => []);
-export const lowDashboardScene = createScene(LOW_LAYOUT, (run, report) => [
-  ...drawDashboard(report, [182, 38]),
+export const dashboardScene = createShopScene((run, report) => [
+  ...drawTotals(run, report),
+  ...drawDashboard(run, report),
   ...drawOrderCheck(run, report),
 ]);

@@ -3,7 +3,7 @@
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol, NETWORK_VERBS } from '#/engine/sim';
 import { busyShop } from './busy-shop';
-import { dashboardScene, incidentScene, lowDashboardScene, lowIncidentScene } from './busy-shop-scene';
+import { dashboardScene, incidentScene } from './busy-shop-scene';
 import { dashboardSpec, incidentSpec } from './busy-shop-spec';
 import { crowd } from './crowd';
 import { customer } from './customer';
@@ -32,8 +32,6 @@ export const checkout: ProtocolModule = {
     'two-parcels': twoParcelsScene,
     incident: incidentScene,
     dashboard: dashboardScene,
-    'low-incident': lowIncidentScene,
-    'low-dashboard': lowDashboardScene,
     releases: releasesScene,
     totals: totalsScene,
   },

@@ -1,10 +1,10 @@
-/** The busy shop over three days. Each day's column shows that day's patterns, and what became of its customers. */
+/** The busy shop over three days. Under each day's part of the shelf stand its release, and what became of its customers. */
 
 import type { Mark, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { getEffects } from '#/engine/contracts/spec';
 import { formatCount } from '#/engine/text';
-import { drawWorkers, incidentScene } from './busy-shop-scene';
-import { createReport, type Report } from './busy-shop-spec';
+import { createShopScene, drawPatterns, SHELF } from './busy-shop-scene';
+import type { Report } from './busy-shop-spec';
 import { formatCustomer } from './crowd';
 import { DAYS, DEFAULT_PARAMS, SHOP_DAY_US } from './params';
 import type { Order } from './types';
@@ -42,41 +42,42 @@ function getFate(
   if (!request) return null;
   const isOwn = ({ value }: { readonly value: Order }) => value.from === formatCustomer(buyer);
   if (getEffects<Order>(history, 'charges').filter(isOwn).length > 1)
-    return { kind: 'paid again', tone: mark(involved.wrongCharges, 'waiting' as const) };
+    return { kind: 'paid again', tone: mark(involved.wrongCharges, 'failed' as const) };
   const unshipped = hasEnded && involved.unshipped.find(isOwn);
-  if (unshipped) return { kind: 'no parcel', tone: mark(unshipped, 'waiting' as const) };
+  if (unshipped) return { kind: 'no parcel', tone: mark(unshipped, 'failed' as const) };
   if (request.outcome === 'ok') return { kind: 'served', tone: 'ok' };
-  if (request.outcome === 'failed') return { kind: 'error', tone: 'waiting' };
+  if (request.outcome === 'failed') return { kind: 'error', tone: 'failed' };
   const isOverdue = now > buyer * DEFAULT_PARAMS.purchaseIntervalUs + 1.5 * DEFAULT_PARAMS.timeoutUs;
   return isOverdue ? { kind: 'no answer', tone: mark(request, 'waiting' as const) } : null;
 }
 
 function drawDay(run: SceneRun, report: Report, name: string, day: number): Mark[] {
-  const x = 63 + 127 * day;
+  const width = SHELF.width / DAYS.length;
+  const x = SHELF.left + width * (day + 0.5);
   const hasBegun = run.now >= day * SHOP_DAY_US;
   const fates = Array.from({ length: CUSTOMERS_PER_DAY }, (_, i) =>
     getFate(run, report, day * CUSTOMERS_PER_DAY + i),
   );
-  const patterns = hasBegun ? listPatterns(run, (day + 1) * SHOP_DAY_US) : [];
+  const release = listPatterns(run, (day + 1) * SHOP_DAY_US)[listPatterns(run, day * SHOP_DAY_US).length];
   const marks: Mark[] = [
-    { type: 'token', at: [x, 182], width: 122, height: 124, look: hasBegun ? 'outline' : 'ghost' },
-    { type: 'text', at: [x, 133], text: name, size: 16 },
-    ...patterns.map(
-      (text, i): Mark => ({
-        type: 'text',
-        at: [x, 153 + 18 * i],
-        text: `+ ${text}`,
-        tone: 'stored',
-        size: 15,
-      }),
-    ),
     {
-      type: 'dots',
-      at: [x - 49.5, 209],
-      size: 10,
-      step: [11, 0],
-      items: fates.map((fate) => (fate ? { tone: fate.tone } : { look: 'tint' as const })),
+      type: 'text',
+      at: [x, SHELF.labelY],
+      text: release ? `${name}: ${release}` : name,
+      size: 14,
+      isLight: !hasBegun,
     },
+    ...(day > 0
+      ? [
+          {
+            type: 'token',
+            at: [x - width / 2, SHELF.parcelY + 33],
+            width: 1.5,
+            height: 44,
+            look: 'solid',
+          } as const,
+        ]
+      : []),
   ];
   const [worst] = FATES_BY_HARM.flatMap((kind) => fates.find((fate) => fate?.kind === kind) ?? []);
   if (!worst) return marks;
@@ -85,28 +86,23 @@ function drawDay(run: SceneRun, report: Report, name: string, day: number): Mark
   const look = worst.kind === 'served' || worst.kind === 'error' ? 'tint' : 'solid';
   return [
     ...marks,
-    { type: 'token', at: [x, 229], text, tone: worst.tone, look, size: 15, width: 112, height: 22 },
+    {
+      type: 'token',
+      at: [x, SHELF.labelY + 21],
+      text,
+      tone: worst.tone,
+      look,
+      size: 15,
+      width: 112,
+      height: 22,
+    },
   ];
 }
 
 export const releasesScene: Scene = {
-  ...incidentScene,
-  size: [380, 246],
-  place: () => ({
-    customers: { at: [24, 66], shape: 'circle', size: [42, 42] },
-    shop: { at: [146, 66], shape: 'box', size: [116, 76] },
-    payments: { at: [328, 42], shape: 'box', size: [100, 36] },
-    warehouse: { at: [328, 90], shape: 'box', size: [100, 36] },
-  }),
-  draw(run) {
-    const report = createReport(run.history);
-    return [
-      { type: 'glyph', node: 'customers', at: run.at('customers'), glyph: 'phone', size: 28 },
-      ...drawWorkers(run, report),
-      ...['payments', 'warehouse'].map(
-        (node): Mark => ({ type: 'text', node, at: run.at(node), text: run.getName(node) }),
-      ),
-      ...DAYS.flatMap((name, day) => drawDay(run, report, name, day)),
-    ];
-  },
+  ...createShopScene((run, report) => [
+    ...drawPatterns(run),
+    ...DAYS.flatMap((name, day) => drawDay(run, report, name, day)),
+  ]),
+  size: [420, 230],
 };
