@@ -8,7 +8,7 @@ import * as variants from './scenario';
 const BLOCK_US = 750 * ms;
 
 const parts = {
-  repeat: { label: 'nothing new', tone: 'waiting', look: 'tint' },
+  repeat: { label: 'nothing new', tone: 'plain', look: 'tint' },
   news: { label: 'news', tone: 'ok' },
 } as const;
 
@@ -53,7 +53,7 @@ export const repair = picture.callTree({
   timeline: {
     ...oneMinute,
     moments: (facts) => [
-      { atUs: Number(facts.find({ type: 'dropped' })?.at), text: 'push lost', tone: 'harm' },
+      { atUs: Number(facts.find({ type: 'dropped' })?.at), text: 'push lost', tone: 'fault' },
     ],
   },
   verdict: (facts) => [

@@ -5,7 +5,7 @@ import { isAbout } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, marks, getTexts, getEffects, hasEffect, isStopped } = run;
+  const { history, params, marks, getEffects, hasEffect, isStopped } = run;
   const getValues = (name: string) =>
     history.flatMap((item) =>
       item.type === 'recorded' && item.record.kind === 'effect' && item.record.name === name
@@ -16,7 +16,8 @@ const oracle: SceneOracle = (run) => {
   const isBill = (text: string) => Math.abs(Number.parseFloat(text.slice(1)) - 0.00009 * bytes) < 0.006;
   const news = new Set(getValues('shown')).size;
   const repeats = getValues('no news').length + getValues('shown').length - news;
-  const dots = marks.flatMap((mark) => (mark.type === 'dots' ? mark.items : []));
+  const texts = marks.flatMap((mark) => (mark.type === 'text' ? mark.text : []));
+  const ticks = marks.filter((mark) => mark.type === 'token' && mark.glyph === 'tick');
   const storedCount = history.filter((item) => item.type === 'persisted' && item.key === 'latest').length;
   const findStored = (text: string) =>
     getEffects<{ text: string; sequenceNumber: number }>('latest').filter(
@@ -46,9 +47,9 @@ const oracle: SceneOracle = (run) => {
   return [
     reasons,
     !isBill(`$${run.result.numbers.dollars}`) && 'the result has the wrong bill',
-    !getTexts('tracker').some(isBill) && 'the tracker shows the wrong bill',
-    dots.filter((dot) => dot?.tone === 'ok').length !== news &&
-      `the dots don’t show ${news} messages with news`,
+    !texts.some((text) => isBill(text.replace('Bill: ', ''))) && 'the stage shows the wrong bill',
+    ticks.length !== news && `the ticks don’t show ${news} messages with news`,
+    !texts.some((text) => text.startsWith(`${repeats} message`)) && `doesn’t count ${repeats} repeats`,
   ];
 };
 

@@ -1,29 +1,49 @@
-/** The scene of the delivery tracker: every message to Nora adds to the bill, and few of them bring news. */
+/** The scene of the delivery tracker: a heap of coins grows with a heap of pages that told Nora nothing. */
 
-import type { Mark, Scene, SceneEvent, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
-import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
+import type {
+  GlyphName,
+  Mark,
+  Point,
+  Scene,
+  SceneEvent,
+  SceneRun,
+  SceneTone,
+  Token,
+} from '#/engine/contracts/scene';
+import { asMessage, getNodeDisk, getNodeState, getRunParams } from '#/engine/contracts/selectors';
 import type { Entry } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
+import { second } from '#/engine/units';
 import type { ScreenState } from './roles';
 import { type BillFacts, formatDollars, isOverdue, measureBill } from './spec';
-import type { UpdateDisk, UpdateMessages } from './types';
+import type { UpdateDisk, UpdateMessages, UpdateParams } from './types';
 
 /** Playback fast-forwards through all polls but the first, and all news but the last of these. */
 const MAX_NEWS = 3;
+/** A phone with this interval never asks again within a run. */
+const MAX_POLL_INTERVAL_US = 600 * second;
 
-const RECEIPTS = {
-  repeat: { label: 'without news', tone: 'plain', look: 'outline' },
-  news: { label: 'with news', tone: 'ok', look: 'solid' },
-  missing: { label: 'missing', tone: 'waiting', look: 'solid' },
-} as const;
-
-/** The first count is wider, because it says what is counted. */
-const COUNT_OFFSETS = [0, 215, 325];
+/** The heaps stand on it, and their labels below it. */
+const TABLE_Y = 222;
+const LABEL_Y = 237;
+/** A page in the heap stands for this many messages, and a coin for what they cost at their usual size. */
+const MESSAGES_PER_PAGE = 4;
+const DOLLARS_PER_MESSAGE = 1.8;
+/** The places of a heap, from left to right, so that it is a pyramid as it grows. Row 0 is on the table. */
+const HEAP = [0, 1, 2, 3, 4, 5].flatMap((column) =>
+  [0, 1, 2].slice(0, column + 1).map((row) => ({ x: column - row / 2, row })),
+);
 
 const getNode = ({ view }: SceneRun, id: string) => view.nodes.find((node) => node.id === id);
 
+function getStatusGlyph(status: string): GlyphName {
+  if (status === 'no news') return 'hourglass';
+  return status === 'at the door' ? 'pizza' : 'car';
+}
+
 function drawPhone(run: SceneRun, { reports, hasEnded, isOverwritten, news, late }: BillFacts): Mark[] {
-  const { at, mark } = run;
+  const { at, mark, view } = run;
+  const { delivery, pollIntervalUs } = getRunParams<UpdateParams>(view);
   const node = getNode(run, 'phone');
   const text = (node && getNodeState<ScreenState>(node)?.current?.text) ?? 'no news';
   const unseen = reports.filter((report) => report.isSent && report.isPending && isOverdue(report, hasEnded));
@@ -33,19 +53,27 @@ function drawPhone(run: SceneRun, { reports, hasEnded, isOverwritten, news, late
   const marks: Mark[] = [
     {
       type: 'person',
-      at: at('phone', 16, -69),
+      at: at('phone', 62, -4),
       name: 'Nora',
       mood: text === 'at the door' ? 'pleased' : 'waiting',
-      size: 56,
+      size: 52,
     },
-    { type: 'text', at: at('phone', 0, -25), text: 'Nora sees' },
-    { type: 'glyph', at: at('phone'), glyph: 'phone', size: 26, tone: tone ?? 'stored' },
-    { type: 'text', at: at('phone', 0, 25), text, size: 15, tone },
+    { type: 'text', at: at('phone', 64, 33), text: 'Nora', size: 15, alt: '' },
+    { type: 'token', at: at('phone', 0, -41), width: 24, height: 4, look: 'solid' },
+    { type: 'glyph', at: at('phone', 0, -8), glyph: getStatusGlyph(text), size: 42, tone: 'waiting' },
+    { type: 'text', at: at('phone', 0, 27), text, size: 14, tone, alt: `Nora sees “${text}”` },
   ];
+  if (delivery !== 'push' && pollIntervalUs < MAX_POLL_INTERVAL_US)
+    marks.push({
+      type: 'text',
+      at: at('phone', 0, 60),
+      size: 15,
+      text: `asks every ${pollIntervalUs / second} s`,
+    });
   if (hasEnded && late > 0 && news > 0 && unseen.length === 0)
     marks.push({
       type: 'text',
-      at: at('phone', 44, 52),
+      at: at('phone', 84, 77),
       align: 'end',
       size: 15,
       text: `up to ${late} s late`,
@@ -54,32 +82,18 @@ function drawPhone(run: SceneRun, { reports, hasEnded, isOverwritten, news, late
   return marks.map((own) => ({ ...own, node: 'phone' }));
 }
 
-function drawTracker(run: SceneRun, { dollars }: BillFacts): Mark[] {
+function drawTracker(run: SceneRun): Mark[] {
   const { at } = run;
   const node = getNode(run, 'tracker');
   const latest = node && getNodeDisk<UpdateDisk>(node).latest?.text;
   const marks: Mark[] = [
-    { type: 'text', at: at('tracker', 0, -25), text: 'Tracker' },
+    { type: 'text', at: at('tracker', 0, -27), text: 'Tracker', size: 15 },
+    { type: 'glyph', at: at('tracker'), glyph: 'document', size: 32 },
     {
       type: 'text',
-      at: at('tracker'),
-      text: formatDollars(dollars),
-      size: 21,
-      tone: 'waiting',
-    },
-    {
-      type: 'text',
-      at: at('tracker', 0, 25),
-      text: 'bill',
-      size: 15,
-      isLight: true,
-    },
-    { type: 'text', at: at('tracker', 0, -74), text: latest ? 'knows' : '', size: 15, isLight: true },
-    {
-      type: 'text',
-      at: at('tracker', 0, -55),
-      size: 15,
-      text: latest ? `“${latest}”` : '',
+      at: at('tracker', 0, 27),
+      size: 14,
+      text: latest ? `“${latest}”` : 'not yet',
       isLight: true,
     },
   ];
@@ -89,13 +103,13 @@ function drawTracker(run: SceneRun, { dollars }: BillFacts): Mark[] {
 function drawCourier({ at }: SceneRun, { reports }: BillFacts): Mark[] {
   const text = reports.findLast(({ isSent }) => isSent)?.text;
   const marks: Mark[] = [
-    { type: 'text', at: at('courier', 2, 40), text: 'Courier' },
-    { type: 'glyph', at: at('courier'), glyph: 'car', size: 48 },
+    { type: 'text', at: at('courier', 5, 30), text: 'Courier', size: 15 },
+    { type: 'glyph', at: at('courier'), glyph: 'car', size: 44 },
     ...(text
       ? [
           {
             type: 'token',
-            at: at('courier', -26, -58),
+            at: at('courier', -21, -52),
             align: 'start',
             size: 15,
             text,
@@ -107,36 +121,74 @@ function drawCourier({ at }: SceneRun, { reports }: BillFacts): Mark[] {
   return marks.map((own) => ({ ...own, node: 'courier' }));
 }
 
-/** Draws a dot for each message to Nora that has arrived or is missing, and their counts. */
-function drawReceipts(_run: SceneRun, { receipts }: BillFacts): Mark[] {
-  // A longer run has smaller dots, in the same area.
-  const rowCount = Math.max(3, Math.ceil(Math.sqrt(receipts.length / 7)));
-  const [length, step] = [7 * rowCount, 19 * (3 / rowCount)];
-  const [left, top] = [16, 204];
-  const counts = Object.entries(RECEIPTS).flatMap(([kind, { label, tone }]) => {
-    const count = receipts.filter((other) => other === kind).length;
-    return count > 0 ? { count, label, tone } : [];
-  });
-  return [
-    ...counts.map(
-      ({ count, label, tone }, i): Mark => ({
-        type: 'text',
-        at: [left - step / 2 + (COUNT_OFFSETS[i] ?? 0), top - 23],
-        align: 'start',
-        size: 15,
-        text: `${i === 0 ? formatCount(count, 'message') : count} ${label}`,
-        tone,
+/** Draws a heap on the table, around `centreX`, from the top row down. */
+function drawHeap(glyph: GlyphName, count: number, centreX: number, size: number): Mark[] {
+  const places = HEAP.slice(0, Math.ceil(count)).toSorted((a, b) => b.row - a.row);
+  const getPlace = ({ x, row }: (typeof HEAP)[number]): Point => [
+    centreX + 0.56 * size * (x - 2.5),
+    TABLE_Y - size * (0.48 + 0.42 * row),
+  ];
+  return places.map((place) => ({ type: 'glyph', at: getPlace(place), glyph, size }));
+}
+
+/** Draws what the shop has paid, and beside it what Nora has got for that. */
+function drawBill({ dollars, messages, receipts }: BillFacts): Mark[] {
+  const count = (kind: (typeof receipts)[number]) => receipts.filter((other) => other === kind).length;
+  const [repeats, news, missing] = [count('repeat'), count('news'), count('missing')];
+  const areTiny = dollars < (messages * DOLLARS_PER_MESSAGE) / 4;
+  const marks: Mark[] = [
+    { type: 'token', at: [210, TABLE_Y + 2], width: 414, height: 5, look: 'solid' },
+    ...drawHeap('coin', dollars / (MESSAGES_PER_PAGE * DOLLARS_PER_MESSAGE), 76, areTiny ? 20 : 36),
+    { type: 'text', at: [6, LABEL_Y + 1], align: 'start', size: 19, text: `Bill: ${formatDollars(dollars)}` },
+    ...drawHeap('document', repeats / MESSAGES_PER_PAGE, 226, areTiny ? 18 : 36),
+    {
+      type: 'text',
+      at: [222, LABEL_Y],
+      size: 15,
+      text: `${formatCount(repeats, 'message')} without news`,
+      tone: 'plain',
+    },
+    ...Array.from(
+      { length: news },
+      (_, i): Mark => ({
+        type: 'token',
+        at: [404 - 25 * i, TABLE_Y - 15],
+        glyph: 'tick',
+        tone: 'ok',
+        look: 'solid',
+        size: 12,
+        width: 23,
+        height: 28,
       }),
     ),
-    {
-      type: 'dots',
-      at: [left, top],
-      items: receipts.map((kind) => RECEIPTS[kind]),
-      size: 0.8 * step,
-      step: [step, 0],
-      rows: { length, step: [0, step] },
-    },
   ];
+  if (news > 0)
+    marks.push({
+      type: 'text',
+      at: [416, LABEL_Y],
+      align: 'end',
+      size: 15,
+      text: `${news} with news`,
+      tone: 'ok',
+    });
+  if (messages > 1 && Math.abs(dollars - messages * DOLLARS_PER_MESSAGE) < 0.01)
+    marks.push({
+      type: 'text',
+      at: [12, TABLE_Y - 76],
+      align: 'start',
+      size: 15,
+      text: `${messages} × ${formatDollars(DOLLARS_PER_MESSAGE)}`,
+      isLight: true,
+    });
+  if (missing > 0)
+    marks.push({
+      type: 'text',
+      at: [226, TABLE_Y - 76],
+      size: 15,
+      text: `${missing} missing`,
+      tone: 'fault',
+    });
+  return marks;
 }
 
 function omitRepetition(trace: readonly Entry[]): readonly Entry[] {
@@ -171,17 +223,17 @@ function describeEvent({ trigger, after }: SceneEvent): string | null {
 }
 
 export const billScene: Scene = {
-  size: [420, 254],
+  size: [420, 248],
   maxBend: 14,
   place: () => ({
-    phone: { at: [372, 100], shape: 'box', size: [92, 78] },
-    tracker: { at: [180, 100], shape: 'box', size: [92, 78] },
-    courier: { at: [28, 100], shape: 'none', size: [50, 40] },
+    phone: { at: [332, 86], shape: 'box', size: [80, 98] },
+    tracker: { at: [168, 86], shape: 'box', size: [88, 80] },
+    courier: { at: [23, 86], shape: 'none', size: [42, 36] },
   }),
 
   draw(run) {
     const facts = measureBill(run.history);
-    return [drawPhone, drawTracker, drawCourier, drawReceipts].flatMap((draw) => draw(run, facts));
+    return [...drawPhone(run, facts), ...drawTracker(run), ...drawCourier(run, facts), ...drawBill(facts)];
   },
 
   drawMessage(message): Token {
