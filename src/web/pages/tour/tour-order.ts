@@ -20,8 +20,7 @@ export const pageIds: readonly string[] = [MAP_ID, ...steps.map(({ id }) => id),
 
 export const findStep = (id: string | null): Step | undefined => steps.find((step) => step.id === id);
 
-/** @param id Null for the opening. Returns undefined after the last page. */
-export const findNextId = (id: string | null): string | undefined =>
-  pageIds[id === null ? 0 : pageIds.indexOf(id) + 1];
+/** Returns undefined after the last page. */
+export const findNextId = (id: string): string | undefined => pageIds[pageIds.indexOf(id) + 1];
 
 export const getFirstId = ({ screens }: Stop): string => screens[0]?.id ?? MAP_ID;

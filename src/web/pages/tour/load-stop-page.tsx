@@ -1,15 +1,17 @@
-/** Loads what one page of the tour needs, and only that. */
+/** Loads what one page after the tour's opening needs, and only that. */
 
 import type { ReactElement, ReactNode } from 'react';
 import type { LoadedBrief, LoadedPuzzle } from '#/course/puzzles/solution';
 import type { LivePuzzle, Puzzle } from '#/course/schema/puzzle';
 import { cacheLesson } from '#/web/pages/lesson/lesson-download';
 import { NextButton } from '#/web/pages/puzzles/NextButton';
+import type { Progress } from '#/web/progress';
 import { PageTitle } from '#/web/router/PageTitle';
-import type { Screen, Stop } from '../../../../lessons/tour';
-import { getListedPuzzle } from './tour-marks';
-import { findNextId, findStep, pageIds, steps } from './tour-order';
-import { getTourPath, MAP_ID, SUMMARY_ID } from './tour-progress';
+import { type Screen, type Stop, stops } from '../../../../lessons/tour';
+import type { TourPageProps } from './TourPage';
+import { getListedPuzzle, getTaskMark, listTasks } from './tour-marks';
+import { findNextId, findStep, pageIds, type Step, steps } from './tour-order';
+import { getTourPath, MAP_ID, SUMMARY_ID, savePlace } from './tour-progress';
 
 const renderTitle = (title: string) => <PageTitle>{title}</PageTitle>;
 
@@ -79,18 +81,7 @@ async function loadScreen(stop: Stop, screen: Screen, next: ReactNode): Promise<
   }
 }
 
-/**
- * @param id Null for the opening. An unknown one loads the map, with a notice.
- * @throws If `lessons/tour.ts` names something that no lesson has, or a chunk can't be fetched.
- */
-export async function loadTourContent(id: string | null): Promise<ReactElement> {
-  if (id === null) {
-    const [{ OpeningScreen }, start] = await Promise.all([
-      import('./opening/OpeningScreen'),
-      import('./opening/opening').then(({ loadOpening }) => loadOpening()),
-    ]);
-    return <OpeningScreen start={start} />;
-  }
+async function loadContent(id: string): Promise<ReactElement> {
   if (id === SUMMARY_ID) {
     const { SummaryScreen } = await import('./SummaryScreen');
     return <SummaryScreen />;
@@ -116,9 +107,37 @@ async function cacheTour(): Promise<void> {
   for (const slug of new Set(slugs)) cacheLesson(slug);
 }
 
-/** Downloads what the page after this one needs. If that fails, Continue tries again. */
-export function prefetchAfter(id: string | null): void {
-  const nextId = findNextId(id);
-  // The opening needs no lesson, and many visitors see only that.
-  Promise.all([nextId && loadTourContent(nextId), id !== null && cacheTour()]).catch(() => {});
+function describeStep({ stop, screen }: Step) {
+  const number = stops.indexOf(stop) + 1;
+  return {
+    title: `Stop ${number}: ${stop.name}`,
+    place: `${number}/${stops.length} ${stop.name}`,
+    skipId: screen && screen.kind !== 'idea' ? findNextId(screen.id) : undefined,
+    listDots: (progress: Progress) =>
+      listTasks(stop).map((task, i) => ({
+        to: getTourPath(task.id),
+        name: `Task ${i + 1}`,
+        mark: getTaskMark(progress, stop, task),
+        isCurrent: task === screen,
+      })),
+  };
+}
+
+/**
+ * @param address The id in the address. An unknown one loads the map, with a notice.
+ * @throws If `lessons/tour.ts` names something that no lesson has, or a chunk can't be fetched.
+ */
+export async function loadStopPage(address: string): Promise<TourPageProps & { title: string }> {
+  const id = pageIds.includes(address) ? address : MAP_ID;
+  function onShow(): void {
+    // Links to the tour lead to the map, and mustn't cost anyone their place.
+    if (id !== MAP_ID) void savePlace(id);
+    const nextId = findNextId(id);
+    // If this fails, Continue tries again.
+    Promise.all([nextId && loadContent(nextId), cacheTour()]).catch(() => {});
+  }
+  const step = findStep(id);
+  const title = id === SUMMARY_ID ? 'Distributed systems on one page' : 'The tour’s map';
+  const bar = step ? describeStep(step) : { title, place: 'The tour' };
+  return { ...bar, onShow, children: await loadContent(address) };
 }
