@@ -9,7 +9,7 @@ import { Logo } from '#/web/ui';
 import styles from './SlimFrame.module.css';
 
 /** A link to this page or one of its neighbours. */
-interface Dot {
+export interface Dot {
   readonly to: string;
   readonly name: string;
   readonly mark: Mark;

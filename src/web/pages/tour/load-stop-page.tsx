@@ -5,13 +5,24 @@ import type { LoadedBrief, LoadedPuzzle } from '#/course/puzzles/solution';
 import type { LivePuzzle, Puzzle } from '#/course/schema/puzzle';
 import { cacheLesson } from '#/web/pages/lesson/lesson-download';
 import { NextButton } from '#/web/pages/puzzles/NextButton';
+import type { Dot } from '#/web/pages/puzzles/SlimFrame';
 import type { Progress } from '#/web/progress';
 import { PageTitle } from '#/web/router/PageTitle';
 import { type Screen, type Stop, stops } from '../../../../lessons/tour';
-import type { TourPageProps } from './TourPage';
 import { getListedPuzzle, getTaskMark, listTasks } from './tour-marks';
 import { findNextId, findStep, pageIds, type Step, steps } from './tour-order';
 import { getTourPath, MAP_ID, SUMMARY_ID, savePlace } from './tour-progress';
+
+export interface TourPageProps {
+  /** Stands in the bar. */
+  place: string;
+  listDots?: ((progress: Progress) => readonly Dot[]) | undefined;
+  /** The id of the page that Skip opens. A page that is only read has none. */
+  skipId?: string | undefined;
+  /** Called once the page is shown. */
+  onShow: () => void;
+  children: ReactNode;
+}
 
 const renderTitle = (title: string) => <PageTitle>{title}</PageTitle>;
 
