@@ -12,7 +12,7 @@ import { ms, second } from '#/engine/units';
 import { ANSWER, drawText, ERROR, REQUEST } from '../service/load-marks';
 import { GOODPUT_WINDOW_US, toPercent } from '../service/traffic-spec';
 import type { ClientState } from './client';
-import { listEndedCalls } from './draw-users';
+import { listEndedCalls } from './list-ended-calls';
 import { getCapacity, isAwaited } from './observe';
 import type { TierState } from './tier';
 import type { CascadeParams } from './types';
