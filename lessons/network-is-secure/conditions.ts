@@ -31,8 +31,8 @@ export const flipsBit = [
 const lacksNorasKey = now.node('router', { state: { appKeys: { 'phone 1': null } } });
 
 export const flipsWithoutKey = keyMoment(
-  { before: orderArrives },
-  'The router flips a bit, and needs no secret key for that.',
+  { after: orderArrives },
+  'The router has no secret key, but the bit that it flipped reaches Sam.',
   lacksNorasKey,
   ...flipsBit,
 );

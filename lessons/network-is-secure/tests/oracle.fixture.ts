@@ -9,6 +9,8 @@ const oracle: SceneOracle = (run) => {
   const pizzas = findOrders(history, 'ledger').reduce((sum, { amount }) => sum + amount, 0);
   const isStolen = findOrders(history, 'card read').length > 0;
   const isDiscarded = findOrders(history, 'order discarded').length > 0;
+  const countGlyphs = (node: string, glyph: string) =>
+    run.marks.filter((mark) => mark.type === 'glyph' && mark.node === node && mark.glyph === glyph).length;
   const reasons: Reasons = {
     'Nora’s phone crashed before it had a confirmation.': run.hasCrashed('phone'),
     ...getOrderReasons(run),
@@ -32,7 +34,9 @@ const oracle: SceneOracle = (run) => {
     run.checkViolation('the card number stays secret', isStolen),
     getTexts('router').some((text) => text.endsWith('stolen')) !== isStolen &&
       'the router is wrong about the card',
-    getTexts('router').includes('Encrypted') && !params.encrypts && 'calls plain text encrypted',
+    countGlyphs('router', 'lock') > 0 && (!params.encrypts || isStolen) && 'a readable order has a lock',
+    countGlyphs('router', 'card') > 0 !== isStolen && 'the card is with the wrong party',
+    countGlyphs('kitchen', 'pizza') !== Math.min(9, pizzas) && 'Sam shows the wrong number of pizzas',
     getTexts('kitchen').includes('Wrong MAC') && !(isDiscarded && params.usesMac) && 'no MAC was wrong',
   ];
 };

@@ -53,6 +53,8 @@ const CAST: ReadonlyMap<string, Look> = new Map([
   ['Leo', { skin: SKINS.light, hair: HAIRS.fair, haircut: HAIRCUTS.curls, shirt: SHIRTS.olive }],
   ['Ivy', { skin: SKINS.tan, hair: HAIRS.brown, haircut: HAIRCUTS.bun, shirt: SHIRTS.gold }],
   ['Raj', { skin: SKINS.brown, hair: HAIRS.black, haircut: HAIRCUTS.crop, shirt: SHIRTS.sky }],
+  ['Cook', { skin: SKINS.brown, hair: WHITE, haircut: CHEF_HAT, shirt: SHIRTS.grey }],
+  ['Thief', { skin: SKINS.pale, hair: HAIRS.black, haircut: HAIRCUTS.crop, shirt: SHIRTS.grey }],
   ['Sam', { skin: SKINS.tan, hair: WHITE, haircut: CHEF_HAT, shirt: SHIRTS.grey }],
 ]);
 

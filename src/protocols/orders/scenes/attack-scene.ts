@@ -1,6 +1,6 @@
-/** An attack on an order: who holds which secret key, and a digit as Nora writes it and as Sam reads it. */
+/** An attack on an order: the pizzas that Nora asks for, what the router can see and change, and what Sam bakes. */
 
-import type { Mark, NodePlace, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
+import type { GlyphName, Mark, NodePlace, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage, getNodeState } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import { formatCount } from '#/engine/text';
@@ -14,8 +14,8 @@ import { isSameOrder, type LedgerEntry, type OrderStatus, type OrdersMessages } 
 import { createMarks, findNode, getCustomerMood, isRunning } from './order-marks';
 
 const MAX_PIZZAS = 9;
-const KEYS_Y = 121;
-const PROTECTIONS = { encrypts: 'encryption', usesMac: 'MAC', checksCertificate: 'certificate' };
+const ROWS = { keys: 118, things: 155, bits: 198 };
+const BIT_WIDTH = 14;
 const KEY_OWNERS = { phone: 'Nora’s', router: 'router’s', kitchen: 'Sam’s' };
 
 const getSecret = (a: string, b: string) => getSharedKey(getPrivateKey(a), getPublicKey(getPrivateKey(b)));
@@ -23,7 +23,7 @@ const getSecret = (a: string, b: string) => getSharedKey(getPrivateKey(a), getPu
 /** The secret key of each pair. An order has the colour of the key that encrypts it. */
 const SECRETS = [
   { key: getSecret('phone', 'kitchen'), letter: 'A', tone: 'stored' },
-  { key: getSecret('phone', 'router'), letter: 'B', tone: 'waiting' },
+  { key: getSecret('phone', 'router'), letter: 'B', tone: 'fault' },
   { key: getSecret('router', 'kitchen'), letter: 'C', tone: 'plain' },
 ] as const;
 
@@ -32,9 +32,9 @@ type Words = readonly [text: string, tone: SceneTone];
 const PHONE_WORDS: Readonly<Record<Exclude<OrderStatus, 'pending'>, Words>> = {
   confirmed: ['Confirmed', 'ok'],
   'confirmed-late': ['Confirmed late', 'waiting'],
-  'timed-out': ['No reply', 'waiting'],
-  'wrong-address': ['Refused', 'waiting'],
-  'invalid-certificate': ['Not Sam’s key', 'waiting'],
+  'timed-out': ['No reply', 'failed'],
+  'wrong-address': ['Refused', 'failed'],
+  'invalid-certificate': ['Not Sam’s key', 'failed'],
 };
 
 /** A byte of the order. Its bits that differ from `original` stand out in `tone`. */
@@ -55,103 +55,148 @@ function createDigit(run: SceneRun, action: string, value: number, original = va
   return { byte: toByte(value), original: toByte(original), label };
 }
 
-/** Each party's speech bubble and keys, and its row of bits. The rows are aligned, so that a bit can be followed. */
+/** Where each party's speech bubble stands, and the middle of the column below it. */
 const PARTIES = {
-  phone: { x: 2, align: 'start', keysX: 46, rowY: 155, emptyLabel: 'Nora writes' },
-  router: { x: 190, align: 'middle', keysX: 190, rowY: 178, emptyLabel: 'Router sends' },
-  kitchen: { x: 378, align: 'end', keysX: 334, rowY: 201, emptyLabel: 'Sam reads' },
+  phone: { x: 2, align: 'start', columnX: 62 },
+  router: { x: 200, align: 'middle', columnX: 200 },
+  kitchen: { x: 398, align: 'end', columnX: 338 },
 } as const;
+type Party = keyof typeof PARTIES;
 
-function drawPortrait(run: SceneRun, node: string): Mark {
-  const { glyph, person } = createMarks(run, node);
-  const [offset, size] = [[0, -10], 36] as const;
-  if (node === 'router') return glyph(offset, 'router', 34, { tone: 'stored' });
-  if (node === 'kitchen') return person(offset, 'Sam', 'calm', size);
-  const mood = getCustomerMood(measureOrders(run.history).histories);
-  return person(offset, 'Nora', mood, size);
-}
-
-function drawSecrets(run: SceneRun, node: keyof typeof PARTIES): Mark[] {
+function getSecrets(run: SceneRun, node: Party) {
   const state = getNodeState<Partial<Pick<AppState, 'sessionKeys'> & RouterState>>(findNode(run, node));
   const keys = [state?.sessionKeys, state?.appKeys, state?.serverKeys].flatMap((byOrder) =>
     Object.values(byOrder ?? {}),
   );
-  const secrets = SECRETS.filter(({ key }) => keys.includes(key));
+  return SECRETS.filter(({ key }) => keys.includes(key));
+}
+
+/** Draws a party's secret keys. Until it has one, the row says what it lacks or will check. */
+function drawSecrets(run: SceneRun, node: Party): Mark[] {
+  const secrets = getSecrets(run, node);
   const label = { type: 'text', node, size: 14 } as const;
-  if (secrets.length === 0 && node === 'router')
-    return [{ ...label, at: [PARTIES.router.keysX, KEYS_Y], text: 'no secret key', isLight: true }];
+  const [centre] = run.at(node);
+  const text = {
+    phone: run.params.checksCertificate && 'checks certificate',
+    router: 'no secret key',
+    kitchen: run.params.usesMac && 'checks MAC',
+  }[node];
+  if (secrets.length === 0)
+    return text
+      ? [
+          {
+            ...label,
+            at: [centre - (node === 'phone' ? 6 : 0), ROWS.keys],
+            text: String(text),
+            isLight: true,
+          },
+        ]
+      : [];
   return secrets.flatMap(({ letter, tone }, i): Mark[] => {
-    const x = PARTIES[node].keysX + 90 * (i - (secrets.length - 1) / 2);
+    const x = centre + 88 * (i - (secrets.length - 1) / 2);
     return [
-      { type: 'glyph', node, at: [x - 31, KEYS_Y], glyph: 'key', size: 20, alt: '' },
-      { ...label, at: [x + 11, KEYS_Y], text: `secret ${letter}`, tone },
+      { type: 'glyph', node, at: [x - 31, ROWS.keys], glyph: 'key', size: 20, alt: '' },
+      { ...label, at: [x + 11, ROWS.keys], text: `secret ${letter}`, tone },
     ];
   });
 }
 
-const getBitX = (bitFromLeft: number) => 126 + 18 * bitFromLeft;
+const getBitX = (node: Party, bitFromLeft: number) => PARTIES[node].columnX + BIT_WIDTH * (bitFromLeft - 4.5);
 
-/** Draws the bits as plain text, because boxes look like buttons. An impostor flips none, so it gets only words. */
-function drawRow({ params }: SceneRun, node: keyof typeof PARTIES, digit?: Digit): Mark[] {
-  const { rowY, emptyLabel } = PARTIES[node];
-  const style = { type: 'text', node, size: 15, isLight: true } as const;
-  if (params.attack === 'impersonate') return digit ? [{ ...style, at: [190, rowY], text: digit.label }] : [];
-  const bits = [7, 6, 5, 4, 3, 2, 1, 0].map((shift): Mark => {
-    const text = digit ? String((digit.byte >> shift) & 1) : '·';
-    const bit = { ...style, at: [getBitX(8 - shift), rowY], text, size: 17, alt: '' } as const;
-    const isChanged = digit && ((digit.byte ^ digit.original) >> shift) & 1;
-    return isChanged ? { ...bit, tone: digit.tone, size: 21, isLight: false } : bit;
-  });
-  return [...bits, { ...style, at: [127, rowY], text: digit?.label ?? emptyLabel, size: 14, align: 'end' }];
-}
-
-/** Names the column that the router attacks. Only a slider can choose none. */
-function drawChosenBit({ params }: SceneRun): Mark {
-  const bit = Number(params.flippedBit);
-  const text = bit > 0 ? `bit ${bit}` : 'Use the slider to flip a bit';
-  return { type: 'text', at: [bit > 0 ? getBitX(bit) : 200, 225], text, size: 14, tone: 'waiting' };
-}
-
-function drawParty(run: SceneRun, node: keyof typeof PARTIES, words?: Words, digit?: Digit): Mark[] {
-  const { x, align } = PARTIES[node];
-  const bubble = { type: 'token', node, at: [x, 16], align, size: 15, tail: run.at(node) } as const;
+/** Draws a byte on a strip of tape, or question marks if none has come yet. An impostor flips no bit, and gets no tape. */
+function drawBits({ params }: SceneRun, node: Party, digit?: Digit): Mark[] {
+  if (params.attack === 'impersonate') return [];
+  const bits = digit ? [...digit.byte.toString(2).padStart(8, '0')] : Array<string>(8).fill('?');
+  const alt = digit ? `${digit.label}: ${bits.join(' ')}` : '';
+  const at = [PARTIES[node].columnX, ROWS.bits] as const;
   return [
-    drawPortrait(run, node),
-    createMarks(run, node).text([0, 15], run.getName(node), { size: 14 }),
+    { type: 'token', node, at, width: 122, height: 24, tone: 'stored', look: 'tint', alt },
+    ...bits.map((text, i): Mark => {
+      const bit = { node, at: [getBitX(node, i + 1), ROWS.bits], text, alt: '' } as const;
+      const isChanged = digit && ((digit.byte ^ digit.original) >> (7 - i)) & 1;
+      const isAttacked = params.attack === 'flip' && params.flippedBit === i + 1;
+      return isChanged
+        ? { ...bit, type: 'token', tone: digit.tone, look: 'solid', width: 16, height: 30, size: 18 }
+        : { ...bit, type: 'text', isLight: !isAttacked };
+    }),
+  ];
+}
+
+/** Draws pizzas in rows of five, or an empty plate. */
+function drawPizzas(node: Party, count: number): Mark[] {
+  const { columnX } = PARTIES[node];
+  const shown = Math.min(MAX_PIZZAS, count);
+  const thing = { type: 'glyph', node, at: [columnX, ROWS.things] } as const;
+  if (shown === 0) return [{ ...thing, glyph: 'plate', size: 70 }];
+  if (shown === 1) return [{ ...thing, glyph: 'pizza', size: 54 }];
+  return Array.from({ length: shown }, (_, i): Mark => {
+    const x = columnX + 21 * ((i % 5) - (Math.min(shown, 5) - 1) / 2 + (i < 5 ? 0 : 0.5));
+    const y = shown > 5 ? ROWS.things + (i < 5 ? -9 : 11) : ROWS.things;
+    return { ...thing, at: [x, y], glyph: 'pizza', size: 36 };
+  });
+}
+
+function drawParty(run: SceneRun, node: Party, words?: Words): Mark[] {
+  const { x, align } = PARTIES[node];
+  const bubble = { type: 'token', node, at: [x, 15], align, size: 15, tail: run.at(node) } as const;
+  return [
+    createMarks(run, node).text([0, 37], run.getName(node), { size: 15 }),
     ...(words && isRunning(run, node) ? [{ ...bubble, text: words[0], tone: words[1] }] : []),
-    ...drawRow(run, node, digit),
+    ...drawSecrets(run, node),
   ];
 }
 
 function drawPhone(run: SceneRun, order: OrderHistory | undefined): Mark[] {
-  if (!order) return drawParty(run, 'phone');
+  const mood = getCustomerMood(measureOrders(run.history).histories);
+  const nora = createMarks(run, 'phone').person([0, 0], 'Nora', mood, 58);
+  // Before she orders, the pizza stands for what she wants.
+  if (!order)
+    return [nora, ...drawParty(run, 'phone', ['Pizza, please', 'plain']), ...drawPizzas('phone', 1)];
   const { amount, status, request } = order;
   const [text, tone] =
     status === 'pending' ? [formatCount(amount, 'pizza'), 'plain' as const] : PHONE_WORDS[status];
   const words: Words = [text, run.mark(request, tone)];
   const digit = createDigit(run, 'Nora writes', isIdAttacked(run) ? order.orderNumber : amount);
-  return drawParty(run, 'phone', status !== 'pending' || isWaiting(order) ? words : undefined, digit);
+  return [
+    nora,
+    ...drawParty(run, 'phone', status !== 'pending' || isWaiting(order) ? words : undefined),
+    ...drawPizzas('phone', amount),
+    ...drawBits(run, 'phone', digit),
+  ];
 }
 
-function drawRouter(run: SceneRun, order: OrderHistory | undefined): Mark[] {
+/** Returns what an order is to the router: a stolen card, something that it can unlock or read, or a closed lock. */
+function getLoot(run: SceneRun, hasCard: boolean): readonly [GlyphName, alt: string] {
+  if (hasCard) return ['card', 'has read the order'];
+  if (!run.params.encrypts) return ['document', 'orders aren’t encrypted'];
+  return getSecrets(run, 'router').length > 0 ? ['key', ''] : ['lock', 'orders are encrypted'];
+}
+
+function drawRouter(run: SceneRun): Mark[] {
   const { history, mark, params } = run;
+  const { glyph, person } = createMarks(run, 'router');
   const forwarding = getRecorded(history, 'order forwarded').at(-1)?.value;
   const cardReads = getRecorded(history, 'card read');
   const hasCard = cardReads.length > 0;
-  const isEncryptedAgain = hasCard && params.encrypts;
-  const label = params.encrypts ? 'Encrypted' : 'Not encrypted';
   const digit = forwarding && {
     byte: forwarding.forwarded,
-    original: isEncryptedAgain ? forwarding.forwarded : forwarding.received,
-    label: isEncryptedAgain ? 'Router rewrites it' : label,
-    tone: mark(order?.entries, 'waiting' as const),
+    original: hasCard && params.encrypts ? forwarding.forwarded : forwarding.received,
+    label: 'Router sends',
+    tone: 'fault' as const,
   };
-  return drawParty(run, 'router', hasCard ? ['Card stolen', mark(cardReads, 'plain')] : undefined, digit);
+  const [loot, alt] = getLoot(run, hasCard);
+  return [
+    glyph([0, 5], 'router', 62),
+    person([0, -13], 'Thief', 'calm', 46),
+    glyph([0, -9], 'mask', 36),
+    ...drawParty(run, 'router', hasCard ? ['Card stolen', mark(cardReads, 'plain')] : undefined),
+    { type: 'glyph', node: 'router', at: [PARTIES.router.columnX, ROWS.things], glyph: loot, size: 50, alt },
+    ...drawBits(run, 'router', digit),
+  ];
 }
 
 function drawKitchen(run: SceneRun, order: OrderHistory | undefined, pizzas: number): Mark[] {
   const { history, mark, params } = run;
-  const { glyph } = createMarks(run, 'kitchen');
   const { surplus } = measureOrders(history);
   const amount = order?.entries.at(-1)?.value.amount;
   const isRejected =
@@ -160,42 +205,66 @@ function drawKitchen(run: SceneRun, order: OrderHistory | undefined, pizzas: num
   const [read, written] = isIdAttacked(run)
     ? [getEffects<LedgerEntry>(history, 'ledger').at(-1)?.value.orderNumber, order?.orderNumber]
     : [amount, order?.amount];
-  const digit = read === undefined ? undefined : { ...createDigit(run, 'Sam reads', read, written), tone };
   let words: Words | undefined;
-  if (isRejected && amount === undefined) words = [params.usesMac ? 'Wrong MAC' : 'Invalid order', 'waiting'];
+  if (isRejected && amount === undefined) words = [params.usesMac ? 'Wrong MAC' : 'Invalid order', 'plain'];
   else if (pizzas > 0) words = [formatCount(pizzas, 'pizza'), tone];
+  const refusal: Mark = {
+    type: 'glyph',
+    at: [PARTIES.kitchen.columnX, ROWS.things],
+    glyph: 'no-entry',
+    tone: 'failed',
+    size: 34,
+  };
   return [
-    ...drawParty(run, 'kitchen', words, digit),
-    ...Array.from({ length: Math.min(MAX_PIZZAS, pizzas) }, (_, i) =>
-      glyph([25 * (i % 3) - 27, 134 - 26 * Math.floor(i / 3)], 'pizza', 25),
-    ),
+    createMarks(run, 'kitchen').person([0, 0], 'Sam', 'calm', 58),
+    ...drawParty(run, 'kitchen', words),
+    ...drawPizzas('kitchen', pizzas),
+    ...(isRejected && pizzas === 0 ? [refusal] : []),
+    ...(read === undefined
+      ? []
+      : drawBits(run, 'kitchen', { ...createDigit(run, 'Sam reads', read, written), tone })),
   ];
 }
 
-function drawProtections({ params }: SceneRun): Mark {
-  const names = Object.entries(PROTECTIONS).flatMap(([param, name]) => (params[param] ? name : []));
-  return { type: 'text', at: [190, KEYS_Y], text: `Protection: ${names.join(', ') || 'none'}`, size: 15 };
+/** Names the bit that the router attacks, and leads from it to the same bit of an order that Sam has misread. */
+function drawFlip({ params }: SceneRun, order: OrderHistory | undefined): Mark[] {
+  const bit = Number(params.flippedBit);
+  if (params.attack !== 'flip' || bit === 0) return [];
+  const [x, y] = [getBitX('router', bit), ROWS.bits + 24];
+  const label: Mark = {
+    type: 'text',
+    at: [x + 6, y],
+    align: 'end',
+    text: `flips bit ${bit}`,
+    size: 15,
+    tone: 'fault',
+  };
+  if (!order?.entries.some(({ value }) => value.amount !== order.amount)) return [label];
+  return [
+    label,
+    { type: 'arrow', at: [x + 12, y], to: [getBitX('kitchen', bit) - 5, y - 7], bend: 8, tone: 'fault' },
+  ];
 }
 
+const placeParty = (x: number): NodePlace => ({ at: [x, 64], shape: 'none', size: [58, 58] });
+
 export const attackScene: Scene = {
-  size: [380, 236],
+  size: [400, 231],
   maxBend: 16,
-  place() {
-    const party = (x: number): NodePlace => ({ at: [x, 72], shape: 'circle', size: [66, 66] });
-    return { phone: party(36), router: party(190), kitchen: party(344) };
-  },
+  place: () => ({
+    phone: placeParty(PARTIES.phone.columnX),
+    router: placeParty(PARTIES.router.columnX),
+    kitchen: placeParty(PARTIES.kitchen.columnX),
+  }),
 
   draw(run) {
     const { histories, fulfilled: pizzas } = measureOrders(run.history);
     const order = histories.at(-1);
     return [
       ...drawPhone(run, order),
-      ...drawRouter(run, order),
+      ...drawRouter(run),
       ...drawKitchen(run, order, pizzas),
-      ...(run.params.attack === 'flip' ? [drawChosenBit(run)] : []),
-      ...(order
-        ? (['phone', 'router', 'kitchen'] as const).flatMap((node) => drawSecrets(run, node))
-        : [drawProtections(run)]),
+      ...drawFlip(run, order),
     ];
   },
 
@@ -209,7 +278,7 @@ export const attackScene: Scene = {
         // An envelope, because a drawn key stands for a secret one.
         text: owner && `${owner[1]} key`,
         size: 15,
-        tone: owner?.[0] === 'router' ? 'waiting' : undefined,
+        tone: owner?.[0] === 'router' ? 'fault' : undefined,
       };
     }
     if (kind !== 'order' || !('bytes' in body)) return { glyph: 'receipt', size: 32 };
