@@ -114,7 +114,7 @@ export default definePuzzles(
     rules: 'Get “cancelled” confirmed, but make both servers keep “ordered”.',
     concept: 'A cause outside the system',
     hints: [
-      'B’s clock shows only 15, yet B stamps “cancelled” with more than 48. How does B know of that 48?',
+      'B’s clock has reached only 15, yet B stamps “cancelled” with more than 48. How does B know of that 48?',
       'Let Billing’s write reach B before A’s update does.',
     ],
     scenario: withoutTimestampServer,

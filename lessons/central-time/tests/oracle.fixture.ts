@@ -8,6 +8,16 @@ const oracle: SceneOracle = (run) => {
   return [
     ...findStoreErrors(run),
     run.result.text.startsWith('The order is cancelled') && !isCancelled && 'the order isn’t cancelled',
+    ...['A', 'B'].map(
+      (replica) =>
+        run.marks.some(
+          (mark) => mark.type === 'glyph' && mark.node === replica && mark.glyph === 'no-entry',
+        ) !==
+          (getStoredValue(run, replica) === 'cancelled') && `${replica} shows the wrong pizza`,
+    ),
+    getTexts('B').some((text) => text.includes(' beat ')) &&
+      getStoredValue(run, 'B') !== 'ordered' &&
+      'B lost no write',
     ...['shop', 'bank'].map(
       (client) =>
         getTexts(client).some((text) => text.startsWith('done')) !==

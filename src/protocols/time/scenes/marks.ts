@@ -34,7 +34,10 @@ export const getStored = ({ view }: SceneRun, replica: string) =>
   getCells(getNodeDisk(view.nodes.find(({ id }) => id === replica)))[''];
 
 /** Tells the two rival writes of a scene apart. */
-export const getValueTone = (value: Json) => (value === 'on' || value === 'cancelled' ? 'waiting' : 'stored');
+export function getValueTone(value: Json): SceneTone {
+  if (value === 'cancelled') return 'plain';
+  return value === 'on' ? 'waiting' : 'stored';
+}
 
 /** Returns red for a write that was harmed. */
 export const markWrite = ({ history, mark }: SceneRun, call: string, otherwise: SceneTone) =>

@@ -1,6 +1,7 @@
 /** The scene of the cancelled order: the cause travels through the bank, while the timestamps come from two clocks. */
 
-import type { Mark, Scene, SceneRun } from '#/engine/contracts/scene';
+import { getMood } from '#/engine/contracts/mood';
+import type { Mark, NodePlace, Scene, SceneRun } from '#/engine/contracts/scene';
 import { getNodeState } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import { hybridClock, type NodeView } from '#/engine/sim';
@@ -8,22 +9,21 @@ import { formatDuration, formatValue } from '#/engine/text';
 import { isCommitWaitTimer, type ReplicaState } from '../replica';
 import { formatStamp } from '../timestamp';
 import type { Stamp } from '../types';
-import {
-  describeWrite,
-  drawClock,
-  drawStoreMessage,
-  getStored,
-  markStored,
-  markWrite,
-  placeCircle,
-} from './marks';
+import { describeWrite, drawClock, drawStoreMessage, getStored, markWrite, placeCircle } from './marks';
 
 /** Puts the pinned timestamp at the side of the dial, clear of the tag below it. */
 const DIAL_PERIOD_US = 200_000;
-const DIAL_SIZE = 64;
-const COOK: Mark = { type: 'person', at: [212, 142], name: 'Cook', mood: 'calm', size: 42 };
+const DIAL_SIZE = 54;
+const CENTRE_X = 212;
+/** The two copies of the order stand side by side, so that their timestamps can be compared. */
+const ROWS = { stamp: 93, plate: 133, value: 167 };
 
 const getStamps = ({ history }: SceneRun) => getEffects<Stamp>(history, 'stamp');
+const getOwnStamp = (run: SceneRun, replica: string) =>
+  getStamps(run).findLast(({ node }) => node === replica)?.value;
+/** Returns -1 for the left half of the stage, and 1 for the right. */
+const getSide = ({ at }: SceneRun, node: string) => Math.sign(at(node)[0] - CENTRE_X);
+const getPlateX = (run: SceneRun, replica: string) => CENTRE_X + 52 * getSide(run, replica);
 
 /** Says why a replica holds a write back. Empty if it holds none. */
 function describeWait(replica: NodeView): string {
@@ -31,60 +31,74 @@ function describeWait(replica: NodeView): string {
   return Object.keys(getNodeState<ReplicaState>(replica)?.awaitingTimestamp ?? {}).length > 0 ? 'asks T' : '';
 }
 
-/** Says in a sentence how the two timestamps compare, once both writes have one. */
-function drawComparison(run: SceneRun): Mark[] {
-  const [order, cancellation] = ['A', 'B'].map(
-    (id) => getStamps(run).findLast(({ node }) => node === id)?.value,
-  );
-  if (!order || !cancellation) return [];
-  const [first, second] = [order, cancellation].map(({ timestamp }) => formatStamp(timestamp));
-  const sentences = [
-    `“Cancelled” looks older, because ${second} is before ${first}.`,
-    `Both are stamped ${first}, and B’s write wins a tie.`,
-    order.timestamp.l === cancellation.timestamp.l
-      ? '“Cancelled” is newer: same time, larger counter.'
-      : `“Cancelled” is newer, because ${second} is after ${first}.`,
+/** Returns the server whose own write has the later timestamp, once both have stamped one. B wins a tie. */
+function findWinner(run: SceneRun): string | undefined {
+  const [order, cancellation] = [getOwnStamp(run, 'A'), getOwnStamp(run, 'B')];
+  if (!order || !cancellation) return undefined;
+  return Number(hybridClock.compare(cancellation.timestamp, order.timestamp)) < 0 ? 'A' : 'B';
+}
+
+/** Returns the words after a copy's timestamp, which compare it with that of the other write. */
+function describeVerdict(run: SceneRun, node: string, isOwn: boolean): string {
+  const [own, winner] = [getOwnStamp(run, node), findWinner(run)];
+  if (!own || !winner) return '';
+  if (isOwn) return winner === node ? ' wins' : ' loses';
+  return node === 'B' && winner === 'A' ? ` beat ${formatStamp(own.timestamp)}` : '';
+}
+
+/** Draws a server's copy of the order: a pizza, which a cancellation bars, and the timestamp that decides its fate. */
+function drawCopy(run: SceneRun, node: string, isHeldBack: boolean): Mark[] {
+  const x = getPlateX(run, node);
+  const [stored, own] = [getStored(run, node), getOwnStamp(run, node)];
+  const shown = stored ?? (isHeldBack ? own : undefined);
+  const thing = { type: 'glyph', node, at: [x, ROWS.plate] } as const;
+  const label = { type: 'text', node, at: [x, ROWS.value], size: 14 } as const;
+  if (!shown)
+    return [
+      { ...thing, glyph: 'plate', size: 66 },
+      { ...label, text: `empty at ${node}`, isLight: true },
+    ];
+  const writes = run.history.operations.filter(({ f }) => f === 'write');
+  const index = writes.findIndex(({ id }) => id === shown.call);
+  // A copy is wrong if it lacks a later write that was harmed.
+  const tone = run.mark(writes.slice(index + 1), stored ? 'stored' : 'waiting');
+  const [value, stamp] = [formatValue(shown.value), formatStamp(shown.timestamp)];
+  const isOwn = shown.call === own?.call;
+  const isMisordered = node === 'B' && findWinner(run) === 'A';
+  const verdict = describeVerdict(run, node, isOwn);
+  return [
+    { ...thing, glyph: 'pizza', size: value === 'cancelled' ? 38 : 54 },
+    ...(value === 'cancelled' ? [{ ...thing, glyph: 'no-entry', size: 58 } as const] : []),
+    {
+      type: 'token',
+      node,
+      at: [x, ROWS.stamp],
+      text: `${stamp}${verdict}`,
+      alt: `stamped ${stamp}${verdict}`,
+      size: (stamp + verdict).length > 8 ? 15 : 18,
+      height: 26,
+      tone,
+      ...(isOwn && { tail: run.at(node) }),
+      ...(isOwn && isMisordered && { tone: markWrite(run, shown.call, 'failed'), look: 'solid' }),
+    },
+    { ...label, text: `${value} ${index > 0 ? '2nd' : '1st'}`, tone },
   ];
-  const text = sentences[1 + Number(hybridClock.compare(cancellation.timestamp, order.timestamp))] ?? '';
-  return [{ type: 'text', at: [212, 236], size: 15, text, tone: markWrite(run, cancellation.call, 'plain') }];
 }
 
 function drawReplica(run: SceneRun, replica: NodeView): Mark[] {
   const node = replica.id;
-  const stored = getStored(run, node);
-  const tone = markStored(run, node);
   const timer = replica.timers.find(({ name }) => isCommitWaitTimer(name));
-  const [x, y] = run.at(node, node === 'A' ? -70 : 70, 56);
-  // A write that is still hidden is drawn as an outline.
-  const shown = stored ?? (timer && getStamps(run).findLast((stamp) => stamp.node === node)?.value);
-  const line = { type: 'text', node, size: 15 } as const;
+  const [x, y] = run.at(node, 56 * getSide(run, node), 33);
+  const wait = describeWait(replica);
   const marks: Mark[] = [
     ...drawClock(run, node, DIAL_SIZE, DIAL_PERIOD_US, {
       name: `Server ${node}`,
-      nameAt: [x, y - 24],
-      // Once both writes have their timestamps, the readings decide nothing more.
-      hasDigits: !run.hasEnded && getStamps(run).length < 2,
+      nameAt: [x, y],
       pin: node === 'B' ? getPin(run) : undefined,
     }),
-    {
-      type: 'token',
-      node,
-      at: [x, y],
-      width: 84,
-      size: 15,
-      tone,
-      text: shown ? formatValue(shown.value) : 'empty',
-      look: stored ? 'tint' : 'ghost',
-    },
-    {
-      ...line,
-      at: [x, y + 24],
-      size: 14,
-      tone,
-      text: shown ? `stamped ${formatStamp(shown.timestamp)}` : '',
-    },
-    { ...line, at: [x, y + 43], tone: 'waiting', text: describeWait(replica) },
+    ...drawCopy(run, node, timer !== undefined),
   ];
+  if (wait) marks.push({ type: 'text', node, at: [x, y + 17], size: 14, tone: 'waiting', text: wait });
   if (timer) marks.push({ type: 'timer', node, dueAt: timer.dueAt, fullUs: timer.dueAt - timer.setAt });
   return marks;
 }
@@ -106,36 +120,32 @@ function getPin(run: SceneRun) {
 function drawClient(run: SceneRun, node: string): Mark[] {
   const { at, mark, getName } = run;
   const heard = describeWrite(run, node);
-  const { startedAt = 0, endedAt = null, outcome } = heard?.write ?? {};
-  const text =
-    outcome === 'ok' ? `done in ${formatDuration(Number(endedAt) - startedAt)}` : (heard?.text ?? '');
-  const isShop = node === 'shop';
-  return [
-    ...(isShop ? [{ type: 'glyph', node, at: at(node, -22), glyph: 'pizza', size: 22 } as const] : []),
-    { type: 'text', node, at: at(node, isShop ? 12 : 0), text: getName(node) },
-    {
-      type: 'text',
-      node,
-      at: at(node, isShop ? -36 : 36, 30),
-      text,
-      size: 15,
-      // Never green: a write that is done may still be too slow, or lose.
-      tone: mark(heard?.write, outcome === 'ok' ? 'plain' : heard?.tone),
-    },
+  const name = node === 'shop' ? 'Cook' : 'Clerk';
+  const marks: Mark[] = [
+    { type: 'person', node, at: at(node), name, mood: getMood(heard?.write), size: 48 },
+    { type: 'text', node, at: at(node, 56 * getSide(run, node), 14), text: getName(node), size: 15 },
   ];
+  if (!heard || heard.write.outcome === 'open') return marks;
+  const { startedAt, endedAt, outcome } = heard.write;
+  const text = outcome === 'ok' ? `done in ${formatDuration(Number(endedAt) - startedAt)}` : heard.text;
+  // Never green: a write that is done may still be too slow, or lose.
+  const tone = mark(heard.write, outcome === 'ok' ? 'plain' : 'failed');
+  return [...marks, { type: 'text', node, at: at(node, 0, 32), text, size: 14, tone, isLight: true }];
 }
 
 /** The bank is outside the system, so it is no node, and no timestamp passes through it. */
 function drawBank({ at, history }: SceneRun): Mark[] {
-  const [[left, y], [right]] = [at('shop'), at('bank')];
-  const centre = (left + right) / 2;
-  const hasDeclined = history.requests.some(({ node }) => node === 'bank');
-  const tone = hasDeclined ? 'waiting' : 'plain';
+  const [[left, y], [right]] = [at('shop', 34, 8), at('bank', -34)];
+  const isRejected = history.requests.some(({ node }) => node === 'bank');
+  const text = isRejected ? 'Bank rejects card' : 'Bank';
   return [
-    { type: 'glyph', at: [centre, y], glyph: 'card', size: 42 },
-    { type: 'text', at: [centre, y + 30], text: hasDeclined ? 'Bank rejects card' : 'Bank', size: 15 },
-    { type: 'arrow', at: [left + 46, y], to: [centre - 28, y], tone },
-    { type: 'arrow', at: [centre + 28, y], to: [right - 46, y], tone },
+    { type: 'glyph', at: [CENTRE_X, y], glyph: 'card', size: 42 },
+    ...(isRejected
+      ? [{ type: 'glyph', at: [CENTRE_X + 17, y - 7], glyph: 'cross', size: 24, tone: 'failed' } as const]
+      : []),
+    { type: 'text', at: [CENTRE_X, y + 24], text, size: 14, isLight: true },
+    { type: 'arrow', at: [left, y], to: [CENTRE_X - 28, y] },
+    { type: 'arrow', at: [CENTRE_X + 32, y], to: [right, y] },
   ];
 }
 
@@ -149,23 +159,20 @@ function drawNode(run: SceneRun, node: NodeView): Mark[] {
   ];
 }
 
+const placePerson = (x: number): NodePlace => placeCircle([x, 190], 48, 'none');
+
 export const orderScene: Scene = {
-  size: [424, 246],
+  size: [424, 230],
   maxBend: 8,
   place: () => ({
-    A: placeCircle([126, 55], DIAL_SIZE),
-    B: placeCircle([298, 55], DIAL_SIZE),
-    time: placeCircle([212, 19], 34),
-    shop: { at: [126, 184], shape: 'box', size: [76, 34] },
-    bank: { at: [298, 184], shape: 'box', size: [76, 34] },
+    A: placeCircle([90, 49], DIAL_SIZE),
+    B: placeCircle([334, 49], DIAL_SIZE),
+    time: placeCircle([CENTRE_X, 13], 26),
+    shop: placePerson(90),
+    bank: placePerson(334),
   }),
 
-  draw: (run) => [
-    ...run.view.nodes.flatMap((node) => drawNode(run, node)),
-    ...drawBank(run),
-    ...drawComparison(run),
-    COOK,
-  ],
+  draw: (run) => [...run.view.nodes.flatMap((node) => drawNode(run, node)), ...drawBank(run)],
   drawMessage: drawStoreMessage,
   isQuietLink: (a, b) => a === 'time' || b === 'time',
 };
