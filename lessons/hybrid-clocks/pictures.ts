@@ -96,7 +96,7 @@ const withReading = (node: string) => ({
   at: logs(node),
   label: (entry: Entry) => `clock: ${formatNumber(getLine(entry).clock / ms)}`,
   stamp: getStamp,
-  tone: (entry: Entry) => (getLine(entry).time?.c ? ('waiting' as const) : ('stored' as const)),
+  tone: () => 'stored' as const,
 });
 
 export const largestTime = picture.causality({

@@ -18,7 +18,9 @@ const oracle: SceneOracle = (run) => {
   );
   const isSaved = lines.map(({ time }) => time.l <= Number(params.backupUs));
   const hasOrphan = isSaved.some((saved, i) => saved && isSaved[i - 1] === false);
-  const steps = marks.filter((mark) => mark.type === 'glyph');
+  const steps = marks
+    .filter((mark) => mark.type === 'glyph')
+    .filter(({ node, glyph }) => !node && glyph !== 'disk');
   const backup = marks.find((mark) => mark.type === 'token');
   const edgeX = Number(backup?.at[0]) + Number(backup?.width) / 2;
   const hasText = (text: string) => marks.some((mark) => mark.type === 'text' && mark.text === text);

@@ -12,21 +12,48 @@ import { isBefore, ZERO_TIME } from './timestamps';
 import type { ClockDisk, ClockMessages } from './types';
 
 const DIAL_PERIOD_US = 1_400_000;
-const DIAL_SIZE = 46;
+const DIAL_SIZE = 44;
+const STEP_SIZE = 32;
 const STEP_GLYPHS: readonly GlyphName[] = ['receipt', 'banknote', 'pizza'];
 /** These times stand at these places, which leaves room for labels. Times beyond them shrink the scale. */
-const AXIS = { fromUs: 940_000, toUs: 1_340_000, left: 100, right: 266 };
-/** The edges of the backup's box. */
-const [LEFT, TOP, BOTTOM] = [2, 98, 226];
+const AXIS = { fromUs: 940_000, toUs: 1_340_000, left: 108, right: 264 };
+/** The left and top edges of the backup's box, and the axis. */
+const [LEFT, TOP, BOTTOM] = [2, 90, 202];
 const LIGHT_TEXT = { type: 'text', size: 14, tone: 'plain', isLight: true } as const;
+const DISK: Mark = { type: 'glyph', at: [LEFT + 24, BOTTOM - 25], glyph: 'disk', size: 42 };
+const NORA_AT: Point = [393, 116];
+const WISH: Mark = { type: 'token', at: [296, 116], glyph: 'pizza', text: 'One, please', tail: NORA_AT };
 
 type GetX = (us: Micros) => number;
 
 const formatTime = (us: Micros) => formatStamp({ l: us, c: 0 });
 const getTime = ({ time = ZERO_TIME }: MergedLine) => time;
-const getRowY = (step: number) => 132 + 39 * step;
+const getRowY = (step: number) => 107 + 39 * step;
 const placeLabel = ([x, y]: Point, dx: number) =>
   ({ at: [x + dx, y], align: dx < 0 ? 'end' : 'start' }) as const;
+
+/** Draws a band from a step's true time to where a wrong clock has put it, unless the step's label stands there. */
+function drawClockError(line: MergedLine, trueUs: Micros, getX: GetX): Mark[] {
+  const [trueX, y] = [getX(trueUs), getRowY(line.step)];
+  const x = getX(line.clock);
+  const width = Math.abs(trueX - x);
+  const isSlow = line.clock < trueUs;
+  if (width < STEP_SIZE / 2 || isSlow !== line.isInBackup) return [];
+  const side = isSlow ? 1 : -1;
+  const text = isSlow ? 'slow clock' : 'fast clock';
+  return [
+    { type: 'token', at: [(x + trueX) / 2, y], width, height: 19, tone: 'fault', look: 'tint' },
+    { type: 'token', at: [trueX, y], width: 3, height: 23, tone: 'fault', look: 'solid' },
+    {
+      type: 'text',
+      ...placeLabel([trueX, y], 9 * side),
+      size: 15,
+      text,
+      tone: 'fault',
+      alt: `${text}, at ${formatTime(trueUs)}`,
+    },
+  ];
+}
 
 /** Draws a step at its timestamp, and its server's clock reading if that differs. */
 function drawLine({ mark, history }: SceneRun, line: MergedLine, getX: GetX): Mark[] {
@@ -44,11 +71,11 @@ function drawLine({ mark, history }: SceneRun, line: MergedLine, getX: GetX): Ma
   ];
   const text = `${isErased ? 'erased' : line.text} ${formatStamp(time)}`;
   return [
-    ...(time.l === line.clock ? [] : reading),
-    { type: 'glyph', at, glyph: STEP_GLYPHS[line.step] ?? 'pizza', size: 24, count: isErased ? 0 : 1 },
+    ...(time.l === line.clock ? drawClockError(line, writes[0]?.at ?? line.clock, getX) : reading),
+    { type: 'glyph', at, glyph: STEP_GLYPHS[line.step] ?? 'pizza', size: STEP_SIZE, count: isErased ? 0 : 1 },
     {
       type: 'text',
-      ...placeLabel(at, 15 * side),
+      ...placeLabel(at, (STEP_SIZE / 2 + 3) * side),
       size: 15,
       text,
       tone: mark(writes, line.isInBackup ? 'stored' : undefined),
@@ -59,11 +86,15 @@ function drawLine({ mark, history }: SceneRun, line: MergedLine, getX: GetX): Ma
 
 /** Joins a step to its cause. The arrow points backwards if the step has the earlier timestamp. */
 function drawArrow({ mark, history }: SceneRun, cause: MergedLine, line: MergedLine, getX: GetX): Mark {
+  const [from, to] = [getX(getTime(cause).l), getX(getTime(line).l)];
+  const shift = Math.abs(to - from) > STEP_SIZE ? 15 * Math.sign(to - from) : 0;
+  // The banknote, in the middle row, is lower than the other drawings.
+  const getReach = ({ step }: MergedLine) => (step === 1 ? 11 : 17 - Math.abs(shift) / 2);
   return {
     type: 'arrow',
-    at: [getX(getTime(cause).l), getRowY(cause.step) + 12],
-    to: [getX(getTime(line).l), getRowY(line.step) - 13],
-    tone: isBefore(line, cause) ? mark(getLineWrites(history, [line]), 'waiting') : 'plain',
+    at: [from + shift, getRowY(cause.step) + getReach(cause)],
+    to: [to - shift, getRowY(line.step) - getReach(line)],
+    tone: isBefore(line, cause) ? mark(getLineWrites(history, [line]), 'fault') : 'plain',
   };
 }
 
@@ -76,17 +107,17 @@ function drawMissing({ hasEnded, history, view, mark }: SceneRun, lineCount: num
     at: [AXIS.right, getRowY(lineCount + i)],
     size: 15,
     text: `not ${getNodeDisk<ClockDisk>(server).task?.text}`,
-    tone: mark(missing.request, 'waiting'),
+    tone: mark(missing.request, 'failed'),
   }));
 }
 
 export const backupScene: Scene = {
-  size: [400, 248],
+  size: [420, 222],
   maxBend: 10,
   place: () => ({
-    shop: placeCircle([52, 66], DIAL_SIZE),
-    payment: placeCircle([200, 66], DIAL_SIZE),
-    kitchen: placeCircle([348, 66], DIAL_SIZE),
+    shop: placeCircle([60, 65], DIAL_SIZE),
+    payment: placeCircle([210, 65], DIAL_SIZE),
+    kitchen: placeCircle([360, 65], DIAL_SIZE),
   }),
 
   draw(run) {
@@ -101,7 +132,8 @@ export const backupScene: Scene = {
     const [fromUs, toUs] = [Math.min(...times), Math.max(...times)];
     const getX: GetX = (us) =>
       Math.round(AXIS.left + ((AXIS.right - AXIS.left) * (us - fromUs)) / (toUs - fromUs));
-    const [width, height] = [getX(backupUs) - LEFT, BOTTOM - TOP];
+    const isHarmed = run.mark(getLineWrites(run.history, lines), null) !== null;
+    const [width, height] = [getX(backupUs) - LEFT, BOTTOM + 20 - TOP];
     return [
       {
         type: 'token',
@@ -111,26 +143,36 @@ export const backupScene: Scene = {
         tone: 'stored',
         look: 'tint',
       },
+      // The label of the last step would cover it.
+      ...(lines[2]?.isInBackup ? [] : [DISK]),
       {
         type: 'text',
-        at: [LEFT + 6, TOP + 12],
+        at: [LEFT + 4, BOTTOM + 11],
         align: 'start',
         size: 14,
         tone: 'stored',
         text: `Backup to ${formatTime(backupUs)}`,
       },
-      { type: 'arrow', at: [LEFT, BOTTOM], to: [396, BOTTOM] },
-      { ...LIGHT_TEXT, at: [396, BOTTOM + 13], align: 'end', text: 'timestamp', alt: '' },
-      ...ticks(fromUs, toUs, 2).map(
-        (us): Mark => ({ ...LIGHT_TEXT, at: [getX(us), BOTTOM + 13], text: formatTime(us), alt: '' }),
-      ),
-      ...run.view.nodes.flatMap(({ id }) =>
-        drawClock(run, id, DIAL_SIZE, DIAL_PERIOD_US, { nameAt: run.at(id, 0, -57) }),
-      ),
+      { type: 'arrow', at: [LEFT, BOTTOM], to: [416, BOTTOM] },
+      { ...LIGHT_TEXT, at: [416, BOTTOM + 11], align: 'end', text: 'timestamp', alt: '' },
+      ...ticks(fromUs, toUs, 2)
+        .filter((us) => getX(us) > AXIS.left + 24)
+        .map((us): Mark => ({ ...LIGHT_TEXT, at: [getX(us), BOTTOM + 11], text: formatTime(us), alt: '' })),
+      ...run.view.nodes.flatMap(({ id }, step): Mark[] => [
+        ...drawClock(run, id, DIAL_SIZE, DIAL_PERIOD_US, { nameAt: run.at(id, 14, -55) }),
+        {
+          type: 'glyph',
+          node: id,
+          at: run.at(id, -6 - 4 * id.length, -55),
+          glyph: STEP_GLYPHS[step] ?? 'pizza',
+          size: 20,
+        },
+      ]),
       ...pairs(lines, (cause, line) => drawArrow(run, cause, line, getX)),
       ...lines.flatMap((line) => drawLine(run, line, getX)),
       ...drawMissing(run, lines.length),
-      { type: 'person', at: [379, 136], name: 'Nora', mood: 'calm', size: 40 },
+      { type: 'person', at: NORA_AT, name: 'Nora', mood: isHarmed ? 'upset' : 'calm', size: 52 },
+      ...(lines.length === 0 && !run.hasEnded ? [WISH] : []),
     ];
   },
 

@@ -31,8 +31,8 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
         size: 15,
         width: 150,
         height: 25,
-        look: 'tint',
-        tone: line.time?.c ? 'waiting' : 'stored',
+        look: line.time?.c ? 'solid' : 'tint',
+        tone: 'stored',
       }),
     ),
   ];
