@@ -18,11 +18,11 @@ export const decides = (node: string, pays: boolean) => now.node(node, { durable
 export const missesOrder = (node: string) => run.has({ type: 'timer fired', name: 'wait for order', node });
 
 export const tellsTwoStories = keyMoment(
-  { before: { type: 'delivered', kind: 'order' } },
-  'Server A is sending “pay” to B, but “don’t” to C.',
+  { after: decision('B') },
+  'Server A told B “pay”, but it told C “don’t”.',
   hasLied,
-  now.waiting({ kind: 'order', to: 'B' }),
-  now.waiting({ kind: 'order', to: 'C' }),
+  now.node('B', { state: { order: { pays: true } } }),
+  now.node('C', { state: { order: { pays: false } } }),
 );
 export const outvotesA = keyMoment(
   { after: decision('C') },

@@ -32,7 +32,7 @@ const seenByB = {
       .slice(0, 1)
       .map(({ node, value: to }) => ({
         text: `lies to ${to}`,
-        tone: 'waiting' as const,
+        tone: 'fault' as const,
         from: { type: 'sent', from: node, to } as const,
         row: node,
         isSolid: true,

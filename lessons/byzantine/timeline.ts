@@ -24,15 +24,15 @@ const timeline = defineTimeline({
     { from: decision, until: [], label: 'doesn’t pay', tone: 'plain' },
   ],
   marks: [
-    { on: falseOrder, label: 'lies to C', tone: 'waiting', when: [now.params({ commanderLies: 'C' })] },
+    { on: falseOrder, label: 'lies to C', tone: 'fault', when: [now.params({ commanderLies: 'C' })] },
     { on: { type: 'sent', kind: 'order', to: 'C' }, label: 'orders' },
     {
       on: { type: 'sent', from: 'C', to: 'B' },
       label: 'lies to B',
-      tone: 'waiting',
+      tone: 'fault',
       when: [now.params({ lieutenantLies: 'C to B' })],
     },
-    { on: { type: 'timer fired', name: 'wait for order' }, label: 'no order', tone: 'waiting' },
+    { on: { type: 'timer fired', name: 'wait for order' }, label: 'no order', tone: 'failed' },
     ...['B', 'C'].flatMap(markDeadline),
   ],
 });

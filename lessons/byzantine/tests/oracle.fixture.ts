@@ -43,9 +43,8 @@ const oracle: SceneOracle = (run) => {
       const votes = texts.filter((text) => text === 'pay').length;
       const [, claimed] = /^(?:Only )?(\d).* says? pay$/.exec(texts.at(-1) ?? '') ?? [];
       return [
-        texts.includes(`${id} pays`) !== (durable.pays === true) && `is wrong about whether ${id} pays`,
-        texts.includes(`${id} doesn’t pay`) !== (durable.pays === false) &&
-          `is wrong about whether ${id} refuses`,
+        texts.includes('paid') !== (durable.pays === true) && `is wrong about whether ${id} pays`,
+        texts.includes('not paid') !== (durable.pays === false) && `is wrong about whether ${id} refuses`,
         claimed !== undefined && Number(claimed) !== votes && `${id} miscounts its votes`,
         paying.includes(id) && getDecision(id) !== true && `says that ${id} pays`,
         refusing.includes(id) && getDecision(id) !== false && `says that ${id} doesn’t pay`,
@@ -56,5 +55,5 @@ const oracle: SceneOracle = (run) => {
 
 export default oracle;
 
-export const laneOracle: LaneOracle = ({ node, label, texts }) =>
-  texts.includes(label ? `${node} ${label}` : node) || (!label && texts.includes(`${node}: not in use`));
+export const laneOracle: LaneOracle = ({ label, texts }) =>
+  texts.includes('paid') === (label === 'pays') && texts.includes('not paid') === (label === 'doesn’t pay');
