@@ -26,9 +26,9 @@ export const isAnsweredTooEarly = [
   run.inOrder(proposal('ann', 'Ann'), noValueForBob),
 ];
 export const answersTooEarly = keyMoment(
-  { after: noValueForBob },
-  'Bob is told “no value”, but Ann has already sent her name.',
-  run.has(proposal('ann', 'Ann')),
+  { after: acceptance('Ann') },
+  'Ann’s name takes the seat, but Bob was already told “no value”.',
+  run.has(noValueForBob),
 );
 export const proposesOwnName = keyMoment(
   { after: proposal('bob', 'Bob') },

@@ -143,7 +143,7 @@ const drawRace = (
       const [found, accepted] = [before, after].map((view) => getDisk(view, 'S1').accepted?.at(-1));
       const isPrepared = getProposedValue(facts, ballot) !== undefined;
       if (tag === 'P1' || tag === 'P2') {
-        if (!isPrepared) return { text: 'Rejected: promised #2', tone: 'waiting' };
+        if (!isPrepared) return { text: 'Rejected: promised #2', tone: 'plain' };
         if (found) return { text: `Finds “${found.value}”, and adopts it` };
         return { text: 'Finds no value' };
       }
@@ -151,7 +151,7 @@ const drawRace = (
       if (accepted?.n !== ballot)
         return {
           text: `Rejected: ${keepsPromises ? 'promised #2' : '#2 is accepted'}`,
-          tone: 'waiting',
+          tone: 'plain',
         };
       return found && found.value !== accepted.value
         ? { text: `${accepted.value} gets the seat too`, tone: 'harm' }
@@ -255,10 +255,10 @@ export const duel = picture.timeline({
   lanes: ['ann', 'S2', 'bob'],
   messages: { prepare: true, accept: ({ body }) => `accept #${(body as Proposal).n}` },
   until: { type: 'delivered', from: 'ann', to: 'S2', kind: 'accept', nth: 2 },
-  marks: [{ at: { type: 'sent', from: 'S2', kind: 'rejection' }, icon: 'wrong', tone: 'waiting' }],
+  marks: [{ at: { type: 'sent', from: 'S2', kind: 'rejection' }, icon: 'wrong', tone: 'plain' }],
   notes: [
-    { at: rejection('ann'), title: '#1 is rejected.', text: 'S2 has promised #2.', tone: 'waiting' },
-    { at: rejection('bob'), title: '#2 is rejected.', text: 'S2 has promised #3.', tone: 'waiting' },
+    { at: rejection('ann'), title: '#1 is rejected.', text: 'S2 has promised #2.', tone: 'plain' },
+    { at: rejection('bob'), title: '#2 is rejected.', text: 'S2 has promised #3.', tone: 'plain' },
   ],
   verdict: () => [
     'Nobody ever gets the seat.',

@@ -15,8 +15,8 @@ export default defineTimeline({
     { on: { type: 'sent' }, label: '' },
   ],
   bars: [
-    { from: acceptance('Ann'), until: [], label: '“Ann”', tone: 'ok' },
-    { from: acceptance('Bob'), until: [], label: '“Bob”', tone: 'waiting' },
+    { from: acceptance('Ann'), until: [], label: '“Ann”', tone: 'stored' },
+    { from: acceptance('Bob'), until: [], label: '“Bob”', tone: 'stored' },
   ],
   marks: [
     { on: { type: 'invoked' }, label: 'asks' },

@@ -44,10 +44,14 @@ const oracle: SceneOracle = (run) => {
       const last = accepted.findLast(
         (item) => item.node === node && item.event > (findWipe(node)?.event ?? -1),
       );
-      return !getTexts(node).includes(last ? `#${last.n} “${last.value}”` : 'no value') && `${node} is wrong`;
+      const [seated] = marks.flatMap((mark) =>
+        mark.type === 'person' && mark.node === node ? mark.name : [],
+      );
+      const isWritten = getTexts(node).includes(last ? `#${last.n} “${last.value}”` : 'no value');
+      return !(isWritten && seated === last?.value) && `${node} is wrong`;
     }),
     ...acceptors.map((node) => {
-      const had = getTexts(node).find((text) => text.startsWith('had'));
+      const had = marks.find((mark) => mark.node === node && mark.alt?.startsWith('had'))?.alt;
       const isTrue = accepted.some((item) => item.node === node && had === `had #${item.n} “${item.value}”`);
       return had !== undefined && !isTrue && `${node} never ${had}`;
     }),

@@ -34,7 +34,7 @@ export const paxos: ProtocolModule = {
   }),
   labels: paxosLabels,
   scenes: {
-    seat: createSeatScene(258),
+    seat: createSeatScene(248),
     'tall-seat': createSeatScene(380),
     ...Object.fromEntries(
       CLUSTER_SIZES.map((size) => [`cluster-${size}`, createPaxosScene(size, ['alice', 'bob'])]),

@@ -64,7 +64,7 @@ export function describeBallot(
 ): readonly [string, SceneTone] | null {
   const { phase, proposal, ownValue } = state ?? {};
   if (phase === 'prepare') return ['Any value so far?', 'plain'];
-  if (phase === 'refused') return ['I was rejected', 'waiting'];
+  if (phase === 'refused') return ['I was rejected', 'plain'];
   if (phase !== 'accept' || !proposal) return null;
   if (proposal.value !== ownValue) return [`I adopt “${proposal.value}”`, 'stored'];
   return [skipsPrepare(run) ? `Just take “${ownValue}”` : `I propose “${ownValue}”`, 'stored'];

@@ -1,9 +1,10 @@
-/** The lesson's scene: Ann and Bob on either side of three acceptors, and the name that is really chosen. */
+/** The lesson's scene: Ann and Bob on either side of three acceptors, each with its copy of the seat and who sits in it. */
 
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, Scene, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
+import type { Mark, Scene, SceneRun, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
+import { formatCount } from '#/engine/text';
 import { getAcceptedProposals } from './acceptor';
 import type { ProposerState } from './proposer';
 import { createPaxosScene, describeBallot } from './scene';
@@ -12,9 +13,6 @@ import type { PaxosDisk, PaxosMessages, Proposal } from './types';
 
 const makesPromises = ({ mutant, guard }: SceneRun['params']) =>
   guard === 'promise' && mutant !== 'promises-nothing' && mutant !== 'skips-prepare';
-
-/** A name has the colour of its owner's shirt, whoever sends or stores it. */
-const getNameTone = (name: string): SceneTone => (name === 'Ann' ? 'ok' : 'waiting');
 
 /** The quotes keep the value from being read as the ballot's sender. */
 const formatProposal = ({ n, value }: Proposal) => `#${n} “${value}”`;
@@ -33,10 +31,9 @@ function findForgottenPromise({ params, getRecentEntries }: SceneRun, node: stri
 }
 
 /** Says what an acceptor's latest answer binds it to. */
-function describeGuard({ params }: SceneRun, promised: number, acceptedBallot: number): string {
-  if (makesPromises(params)) return promised ? `promised #${promised}` : 'no promise';
-  if (params.guard === 'lock') return promised > acceptedBallot ? `locked by #${promised}` : 'not locked';
-  return 'acceptor';
+function describeGuard({ params }: SceneRun, promised: number, acceptedBallot: number): string | null {
+  if (makesPromises(params)) return promised ? `promised #${promised}` : null;
+  return params.guard === 'lock' && promised > acceptedBallot ? `locked by #${promised}` : null;
 }
 
 function drawAcceptor(run: SceneRun, acceptor: NodeView, { acceptances }: ConsensusFacts): Mark[] {
@@ -47,43 +44,78 @@ function drawAcceptor(run: SceneRun, acceptor: NodeView, { acceptances }: Consen
   const accepted = getAcceptedProposals(disk).at(-1);
   const replaced = getAcceptedProposals(disk).findLast(({ value }) => value !== accepted?.value);
   const forgotten = findForgottenPromise(run, node);
-  const value: Token = accepted
-    ? { text: formatProposal(accepted), tone: getNameTone(accepted.value), look: 'solid' }
-    : { text: 'no value', look: 'ghost' };
-  const notes = [
-    ...(replaced ? [{ text: `had ${formatProposal(replaced)}`, tone: getNameTone(replaced.value) }] : []),
+  const guard = describeGuard(run, promised, accepted?.n ?? 0);
+  const text = { type: 'text', node, size: 14 } as const;
+  const lines = [
+    accepted
+      ? { text: formatProposal(accepted), tone: 'stored' as const }
+      : { text: 'no value', isLight: true },
+    replaced && {
+      text: `had ${replaced.value}`,
+      alt: `had ${formatProposal(replaced)}`,
+      tone: mark(acceptances, 'plain' as const),
+    },
     forgotten
-      ? { text: `forgot #${forgotten}`, tone: mark(acceptances, 'plain' as const) }
-      : { text: describeGuard(run, promised, accepted?.n ?? 0), isLight: true },
-  ];
+      ? { text: `forgot #${forgotten}`, tone: mark(acceptances, 'fault' as const) }
+      : guard && { text: guard, isLight: true },
+  ].filter((line) => !!line);
+  const pitch = lines.length > 2 ? 13 : 17;
   return [
-    { type: 'text', node, at: at(node, -42, -18), text: run.getName(node) },
-    { type: 'token', node, at: at(node, 12, -18), ...value, size: 15, width: 80, height: 22 },
-    ...notes.map(
-      (note, i): Mark => ({
-        type: 'text',
-        node,
-        at: at(node, 0, replaced ? 3 + 17 * i : 13),
-        size: 15,
-        ...note,
-      }),
+    { type: 'body', node, tone: 'stored' },
+    { ...text, at: at(node, 0, -25), text: run.getName(node) },
+    { type: 'glyph', node, at: at(node, -42, 6), glyph: 'seat', size: 42 },
+    ...(accepted
+      ? [
+          {
+            type: 'person',
+            node,
+            at: at(node, -42, -1),
+            name: accepted.value,
+            mood: 'calm',
+            size: 32,
+          } as const,
+        ]
+      : []),
+    ...lines.map(
+      (line, i): Mark => ({ ...text, at: at(node, 20, 7 + pitch * (i - (lines.length - 1) / 2)), ...line }),
     ),
   ];
 }
 
-function drawProposer(run: SceneRun, proposer: NodeView): Mark[] {
-  const { at, mark, view, history } = run;
+/** Returns what a proposer says until it has an answer. It calls the seat free if no promise had a value, which may be stale. */
+function describeAttempt(
+  run: SceneRun,
+  node: string,
+  state: ProposerState | null,
+  chosen: readonly string[],
+): Token | null {
+  if (state?.phase === 'prepare') return { text: 'Is the seat free?', tone: 'plain' };
+  const reports = run.getRecentEntries(Infinity).flatMap((entry) => {
+    if (entry.type !== 'delivered' || entry.to !== node) return [];
+    const { kind, body } = asMessage<PaxosMessages>(entry);
+    return kind === 'promise' && body.n === state?.ballot ? [body.last] : [];
+  });
+  if (state?.phase === 'accept' && reports.length > 0 && !reports.some(Boolean))
+    return {
+      text: 'Free! I’ll take it',
+      tone: chosen.some((name) => name !== state.ownValue) ? 'waiting' : 'stored',
+    };
+  const [text, tone] = describeBallot(run, state) ?? [];
+  return text ? { text, tone } : null;
+}
+
+function drawProposer(run: SceneRun, proposer: NodeView, { chosen }: ConsensusFacts): Mark[] {
+  const { at, mark, history } = run;
   const node = proposer.id;
   const name = run.getName(node);
   const state = getNodeState<ProposerState>(proposer);
   const request = history.requests.findLast((other) => other.node === node);
   const owner = request?.outcome === 'ok' ? String(request.observation?.value) : null;
   const isOwner = owner === request?.value;
-  const answer = `The seat is ${isOwner ? 'mine' : `${owner}’s`}`;
-  const text = owner === null ? describeBallot(run, state)?.[0] : answer;
-  const proposed = state?.phase === 'accept' && state.proposal ? getNameTone(state.proposal.value) : 'plain';
-  const tone = mark(request, owner === null ? proposed : getNameTone(owner));
-  const isWaiting = state?.phase === 'prepare' || state?.phase === 'accept';
+  const answer: Token = { text: `The seat is ${isOwner ? 'mine' : `${owner}’s`}`, tone: 'ok' };
+  const speech = owner === null ? describeAttempt(run, node, state, chosen) : answer;
+  const tone = mark(request, speech?.tone);
+  const replies = state?.phase === 'prepare' || state?.phase === 'accept' ? state.responders.length : 0;
   const isLeft = node === 'ann';
   const marks: (Mark | false)[] = [
     {
@@ -92,60 +124,49 @@ function drawProposer(run: SceneRun, proposer: NodeView): Mark[] {
       at: at(node),
       name,
       mood: tone === 'wrong' ? 'upset' : getMood(owner === null || isOwner ? request : undefined),
-      size: 54,
+      size: 60,
     },
-    { type: 'text', node, at: at(node, 0, 39), text: name, tone: getNameTone(name) },
-    isWaiting && {
+    { type: 'text', node, at: at(node, 0, 42), text: name },
+    replies > 0 && {
       type: 'text',
       node,
-      at: at(node, 0, 77),
-      text: 'replies',
+      at: at(node, 0, 60),
+      text: formatCount(replies, 'reply', 'replies'),
       size: 14,
       isLight: true,
-      alt: '',
+      alt: `ballot ${state?.ballot}: ${replies} of 3 replies`,
     },
-    isWaiting && {
-      type: 'dots',
-      node,
-      size: 15,
-      step: [18, 0],
-      at: at(node, -18, 59),
-      items: getRoleNodes(view, 'acceptor').map(({ id }) =>
-        state.responders.includes(id) ? { tone: proposed } : { look: 'outline' },
-      ),
-      alt: `ballot ${state.ballot}: ${state.responders.length} of 3 replies`,
-    },
-    // The customer keeps the seat if the server crashes, so it doesn't fade.
-    isOwner && { type: 'glyph', at: at(node, 0, 72), glyph: 'seat', size: 44 },
-    text !== undefined && {
+    // The customer keeps the ticket if the server crashes, so it doesn't fade.
+    isOwner && { type: 'glyph', at: at(node, 0, 70), glyph: 'ticket', size: 48 },
+    speech !== null && {
       type: 'token',
       node,
-      text,
+      text: speech.text,
       tone,
       size: 15,
       tail: at(node),
-      at: [at(node, isLeft ? -32 : 32)[0], Math.max(17, at(node)[1] - 135)],
+      at: [at(node, isLeft ? -30 : 30)[0], Math.max(15, at(node)[1] - 135)],
       align: isLeft ? 'start' : 'end',
     },
   ];
   return marks.filter((shown) => shown !== false);
 }
 
-/** Draws what a majority has accepted, which no node may know yet. */
+/** Names what a majority has accepted, which no node may know yet. */
 function drawChosen({ at, mark }: SceneRun, { chosen, acceptances }: ConsensusFacts): Mark {
-  const names = chosen.join(', ') || 'nothing';
+  const names = chosen.join(', ');
   return {
     type: 'text',
-    at: [4, at('S3')[1] + 22],
+    at: [4, at('S3')[1] + 24],
     align: 'start',
-    text: `Chosen: ${names}`,
-    alt: `chosen so far: ${names}`,
-    ...(chosen[0] ? { tone: mark(acceptances, getNameTone(chosen[0])) } : { isLight: true }),
+    text: names && `Chosen: ${names}`,
+    alt: `chosen so far: ${names || 'nothing'}`,
+    tone: mark(acceptances, 'ok'),
   };
 }
 
-const PERSON_BODY = { shape: 'none', size: [66, 66] } as const;
-const ACCEPTOR_BODY = { shape: 'box', size: [116, 66] } as const;
+const PERSON_BODY = { shape: 'none', size: [58, 58] } as const;
+const ACCEPTOR_BODY = { shape: 'database', size: [130, 66] } as const;
 const clusterScene = createPaxosScene(3, ['ann', 'bob']);
 
 /** @param height In stage units. Messages that wait for a tap need about 380. */
@@ -154,18 +175,18 @@ export const createSeatScene = (height: number): Scene => ({
   size: [428, height],
   maxBend: 4,
   place: () => ({
-    ann: { at: [34, height / 2], ...PERSON_BODY },
+    ann: { at: [31, height / 2], ...PERSON_BODY },
     S1: { at: [214, 34], ...ACCEPTOR_BODY },
     S2: { at: [214, height / 2], ...ACCEPTOR_BODY },
     S3: { at: [214, height - 34], ...ACCEPTOR_BODY },
-    bob: { at: [394, height / 2], ...PERSON_BODY },
+    bob: { at: [397, height / 2], ...PERSON_BODY },
   }),
 
   draw(run) {
     const facts = measureConsensus(run.history);
     return [
       ...getRoleNodes(run.view, 'acceptor').flatMap((node) => drawAcceptor(run, node, facts)),
-      ...getRoleNodes(run.view, 'proposer').flatMap((node) => drawProposer(run, node)),
+      ...getRoleNodes(run.view, 'proposer').flatMap((node) => drawProposer(run, node, facts)),
       drawChosen(run, facts),
     ];
   },
@@ -175,16 +196,17 @@ export const createSeatScene = (height: number): Scene => ({
     const size = 15;
     switch (kind) {
       case 'prepare':
-      case 'accepted':
         return { text: kind, size };
+      case 'accepted':
+        return { glyph: 'tick', tone: 'ok', size: 22 };
       case 'promise':
         return body.last
-          ? { text: `has ${body.last.value}`, size, tone: getNameTone(body.last.value) }
-          : { text: 'no value', size };
+          ? { text: `has ${body.last.value}`, size, tone: 'stored' }
+          : { text: 'no value', glyph: 'seat', size };
       case 'accept':
-        return { text: formatProposal(body), size, tone: getNameTone(body.value), look: 'solid' };
+        return { text: formatProposal(body), size, tone: 'stored', look: 'solid' };
       case 'rejection':
-        return { text: 'rejected', size, tone: 'plain', look: 'solid' };
+        return { text: 'rejected', glyph: 'no-entry', size, tone: 'plain' };
     }
   },
 });
