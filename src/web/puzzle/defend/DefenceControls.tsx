@@ -193,8 +193,12 @@ function TestLimits({ state, index }: Omit<TestProps, 'defence'>) {
   );
 }
 
-export const hasManyRows = ({ puzzle, defences }: DefendState): boolean =>
+const hasManyRows = ({ puzzle, defences }: DefendState): boolean =>
   defences.length + (puzzle.isDilemma ? 1 : 0) > MAX_SHORT_GRID_ROWS;
+
+/** Whether the grid is too high for the usual rail, or its cells would be too narrow there. */
+export const isGridLarge = (state: DefendState): boolean =>
+  hasManyRows(state) || (state.puzzle.trials.length > 2 && hasLongLabels(state.defences));
 
 /** Whether the tests are shown as a grid, whose cells have their outcomes. */
 export function useHasGrid(state: DefendState): boolean {
