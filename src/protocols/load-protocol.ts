@@ -4,8 +4,8 @@ import { protocolLoaders } from '.';
 const cache = new Map<string, Promise<ProtocolModule>>();
 
 /**
- * Loads and caches a protocol, adding the consistency checker if it has a history. The checkers are only
- * fetched in that case. Rejects if the protocol is unknown.
+ * Loads and caches a protocol, adding the linearizability checker if it has a history and no checker. That code is
+ * only fetched in that case. Rejects if the protocol is unknown.
  */
 export function loadProtocol(name: string): Promise<ProtocolModule> {
   const cached = cache.get(name);
@@ -13,7 +13,7 @@ export function loadProtocol(name: string): Promise<ProtocolModule> {
   const load = Object.hasOwn(protocolLoaders, name) ? protocolLoaders[name] : undefined;
   if (!load) return Promise.reject(new Error(`There is no protocol called ${name}.`));
   const loading = load().then(async (module) =>
-    module.history
+    module.history && !module.checkConsistency
       ? (await import('#/engine/results/consistency-checker')).withConsistencyChecker(module)
       : module,
   );

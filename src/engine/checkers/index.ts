@@ -29,9 +29,10 @@ export {
   implications,
 } from './lattice';
 export {
+  decideLinearizable,
   /** @sideTools */
   isLinearizable,
-} from './linearizable/check-linearizable';
+} from './linearizable/decide-linearizable';
 export { type ModelName, modelNames, type ObjectName, objectNames } from './names';
 export {
   /** @sideTools */
@@ -50,3 +51,4 @@ export {
   isOk,
   isOpen,
 } from './operation-history';
+export { checkSequential } from './weak-models/sequential';

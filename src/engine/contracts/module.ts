@@ -107,7 +107,8 @@ export interface ProtocolModule {
     readonly ignoredOps?: readonly string[];
   };
   /**
-   * Checks operations against a consistency model. `loadProtocol` adds it to a module that has a `history`.
+   * Checks operations against a consistency model. `loadProtocol` adds it, for `linearizable`, to a module that has a
+   * `history`. For another model, pass its checker to `withConsistencyChecker`.
    * @returns A minimal counterexample, null if the model allows them, or the reason why the checker couldn't decide.
    */
   readonly checkConsistency?: (

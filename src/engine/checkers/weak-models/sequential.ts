@@ -120,7 +120,7 @@ function isViolation(
   }
 }
 
-export function checkSequential(history: History, name: ObjectName, options: CheckOptions): CheckResult {
+export function checkSequential(history: History, name: ObjectName, options: CheckOptions = {}): CheckResult {
   const object = getSequentialObject(name);
   const error = findHistoryError(history, object);
   if (error !== null) return { verdict: 'not-applicable', reason: error, operations: [], steps: 0 };
