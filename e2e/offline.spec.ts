@@ -44,7 +44,7 @@ test('a new user completes the first lesson offline after one visit', { tag: '@f
   await cleanUp();
 });
 
-test('long pages, drills, and links to retired briefs, open offline', async ({ browser }) => {
+test('long pages and drills open offline', async ({ browser }) => {
   const { server, monitor, page, cleanUp } = await startIsolatedSite(browser);
   await server.close();
   monitor.allow(/ERR_CONNECTION_REFUSED/, 'long pages try the network before the cache');
@@ -55,8 +55,6 @@ test('long pages, drills, and links to retired briefs, open offline', async ({ b
   await page.goto('practice/strongest-model/');
   await button(page, 'Try one yourself').click();
   await expect(button(page, 'Causal')).toBeVisible();
-  await page.goto('dare/#design=ack+refund&brief=survive-the-worker');
-  await expect(page.getByRole('heading', { name: 'Let a job survive its worker' })).toBeVisible();
   await cleanUp();
 });
 

@@ -1,7 +1,7 @@
 /** Converts what earlier releases saved to the present format. */
 
-import { wasUnaidedInFirstRelease } from '#/course/grading/first-release';
 import { creditAttempt, emptyCredit } from './credit';
+import { wasUnaidedInFirstRelease } from './first-release';
 import type { LessonProgress, Progress } from './progress';
 import type { PuzzleProgress } from './puzzle-progress';
 import { getQuestionProgress } from './question-progress';

@@ -166,7 +166,7 @@ it.each(['break', 'brief'])('gives credit for a %s puzzle only if its moves win'
     `${i}.json`,
     JSON.stringify({
       ...JSON.parse(submit(`Student ${i}`)),
-      puzzles: [{ slug: puzzle?.id, moves, hints: 0 }],
+      puzzles: [{ slug: puzzle?.id, moves, hints: 0, isUnaided: true }],
     }),
   ]);
   const { files } = await grade(

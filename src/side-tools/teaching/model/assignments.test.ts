@@ -161,7 +161,7 @@ it.each([true, false])(
       ...complete,
       format: SUBMISSION_FORMAT,
       lessons: [{ slug: 'raft', firstAnswers: [answer, answer] }],
-      puzzles: [{ slug: 'fast-menu', moves: isEarned ? ['parallel'] : null, hints: 0 }],
+      puzzles: [{ slug: 'fast-menu', moves: isEarned ? ['parallel'] : null, hints: 0, isUnaided: true }],
     };
     const items = parseGradingLink('#v=2&lessons=raft&puzzles=fast-menu&end=1', {
       lessons: ['raft'],
@@ -227,7 +227,7 @@ it.each([
   ['fast-menu', 'rarely-slow', ['batched'], { score: 1, unverified: 1, unaided: 1 }],
   ['fast-menu', 'fix-the-key', ['together'], { score: 0, unverified: 0, unaided: 0 }],
 ])('grades the assigned puzzle %s by a win of %s', async (assigned, slug, moves, expected) => {
-  const puzzles = [{ slug, moves: [...moves], hints: 0 }];
+  const puzzles = [{ slug, moves: [...moves], hints: 0, isUnaided: true }];
   const { cells } = await gradeWork(
     { ...complete, format: SUBMISSION_FORMAT, lessons: [], puzzles },
     { title: '', lessons: [], puzzles: [assigned] },
@@ -333,7 +333,7 @@ it.each([
 });
 
 it('gives nothing for a puzzle that no release had, even if the assignment names it', async () => {
-  const puzzles = [{ slug: 'gone', moves: ['wait'], hints: 0 }];
+  const puzzles = [{ slug: 'gone', moves: ['wait'], hints: 0, isUnaided: true }];
   const { cells } = await gradeWork(
     { ...complete, format: SUBMISSION_FORMAT, lessons: [], puzzles },
     { title: '', lessons: [], puzzles: ['gone'] },

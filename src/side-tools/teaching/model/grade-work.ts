@@ -7,7 +7,6 @@
 import { type CaseId, formatCaseCode } from '#/course/drills/case-code';
 import type { DrillId } from '#/course/drills/drills';
 import { generateCase } from '#/course/drills/generators';
-import { wasUnaidedInFirstRelease } from '#/course/grading/first-release';
 import { getQuestionState } from '#/course/grading/question-state';
 import { getSkillState, gradeFirstAttempt } from '#/course/grading/skill-grader';
 import { listIds } from '#/course/grading/successors';
@@ -146,12 +145,12 @@ async function gradePuzzle(id: string, { puzzles }: Submission, grader: Grader):
         : undefined,
     };
   }
-  const { slug, moves, hints, isUnaided } = firstWin;
+  const { slug, hints, isUnaided } = firstWin;
   return {
     kind: 'puzzle',
     name,
     isEarned: true,
-    isUnaided: isUnaided ?? wasUnaidedInFirstRelease(slug, moves, hints),
+    isUnaided,
     unverifiedName: isVerified ? undefined : `puzzle ${slug}`,
     cells: toCells(isVerified ? 'yes' : 'yes (unverified)', hints),
   };

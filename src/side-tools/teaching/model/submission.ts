@@ -30,9 +30,9 @@ const play = z.object({
   moves: z.nullable(z.array(z.string().check(z.maxLength(MAX_MOVE_LENGTH))).check(z.maxLength(MAX_MOVES))),
   /** Those before the first win. */
   hints: count,
-  /** Of the first attempt. Files from 1.0.0 don't say. */
-  isUnaided: z.optional(z.boolean()),
-  /** In a Defend: up to the first win, or so far. Files from 1.1.0 and earlier list only those of a win, in `moves`. */
+  /** Of the first attempt. */
+  isUnaided: z.boolean(),
+  /** In a Defend: up to the first win, or so far. A retired puzzle lists only those of a win, in `moves`. */
   designsTried: z.optional(count),
 });
 
@@ -76,6 +76,7 @@ export function parseSubmission(text: string): Submission | string {
   const result = submission.safeParse(data);
   if (result.success) return result.data;
   const path = result.error.issues[0]?.path.join('.') || 'format';
+  if (path.endsWith('.isUnaided')) return `The file is from Faultline 1.0, or has been changed. ${ADVICE}`;
   const problem = path === 'format' ? 'is not the work for an assignment' : `has been changed at ${path}`;
   return `The file ${problem}. ${ADVICE}`;
 }

@@ -4,21 +4,24 @@ import { listReleaseLinks, readReleaseFiles } from '#/web/pages/releases/release
 import { parseProgress } from '#/web/progress/parse-progress';
 import { parseGradingLink } from '../model/assignment';
 import { gradeSubmissions } from '../model/grade-submissions';
+import { parseSubmission } from '../model/submission';
 import { browserGrader } from './browser-grader';
 import { courseItems } from './course-items';
 import { createSubmission } from './create-submission';
 
 const links = listReleaseLinks(/^assignment/);
 
-/** Grades a release's hand-in, and a new one made from its progress file, against its assignment. */
+/** Grades a release's hand-in, unless it is from 1.0, and a new one made from its progress file, against its assignment. */
 async function gradeRelease(folder: string, edit = (question: Question) => question) {
   const link = links.find(({ release }) => release === folder);
   const assignment = parseGradingLink(link?.hash ?? '', courseItems);
   const saved = parseProgress(readReleaseFiles('progress.json')[folder] ?? '');
   if (typeof assignment === 'string' || !saved.ok) throw new Error('The link or the progress doesn’t open.');
-  const oldSubmission = readReleaseFiles('submission.json')[folder] ?? '';
+  const oldSubmissions = folder.startsWith('v1-0-')
+    ? []
+    : [readReleaseFiles('submission.json')[folder] ?? ''];
   const newSubmission = JSON.stringify(createSubmission(assignment, { student: 'Bob' }, saved.progress));
-  const files = [oldSubmission, newSubmission].map((text) => ({ name: 'work.json', read: () => text }));
+  const files = [...oldSubmissions, newSubmission].map((text) => ({ name: 'work.json', read: () => text }));
   const grader = {
     ...browserGrader,
     loadQuiz: async (slug: string) => (await browserGrader.loadQuiz(slug)).map(edit),
@@ -70,7 +73,13 @@ it.each([
   }
 });
 
-it('keeps the credit for puzzles and guided questions, from a hand-in and from progress', async () => {
+it('asks for a new hand-in instead of one from 1.0.0', () => {
+  expect(parseSubmission(readReleaseFiles('submission.json')['v1-0-0'] ?? '')).toMatch(
+    /from Faultline 1\.0.* download it again/,
+  );
+});
+
+it('keeps the credit for puzzles and guided questions in the progress of 1.0.0', async () => {
   // The first question was missed before its twin was answered, and one puzzle is half played.
   const expected = {
     'first answers right': 1,
@@ -81,7 +90,7 @@ it('keeps the credit for puzzles and guided questions, from a hand-in and from p
     'puzzle majority: solved': 'no',
     'puzzle majority: hints': 1,
   };
-  expect(await gradeRelease('v1-0-0')).toMatchObject([expected, expected]);
+  expect(await gradeRelease('v1-0-0')).toMatchObject([expected]);
 });
 
 it('keeps the scores of 1.1.0, from a hand-in and from progress', async () => {

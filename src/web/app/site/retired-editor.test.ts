@@ -43,11 +43,15 @@ test.each([
 test.each([
   '/design/#design=check+begin+set+ticket+commit+thank&brief=last-pizza',
   '/design/#brief=last-pizza',
-  '/dare/#design=begin+check+ticket+swap+commit+thank&brief=last-seat',
 ])('shows the cards of %s, and leads to today’s puzzle', async (address) => {
   await openSite(address);
   await expect.poll(readMain).toContain('Reply “ok”');
   expect(listLinks()).toContain('/play/last-pizza/');
+});
+
+test.each(['/design/', '/dare/'])('%s names the successor of a replaced brief', async (path) => {
+  await openSite(`${path}#design=begin+check+ticket+swap+commit+thank&brief=last-seat`);
+  await expect.poll(readMain).toMatch(/no longer in the course\. Build the design again in the puzzle “.+”/);
 });
 
 test.each([

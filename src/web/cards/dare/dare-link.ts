@@ -17,14 +17,14 @@ export const getAttackPath = (darePath: string, moveIds: readonly string[]): str
 /** Reads the fragment of a dare's address. It checks nothing. */
 export function parseDareHash(hash: string) {
   const fields = new URLSearchParams(hash.slice(1));
-  const briefId = fields.get('brief');
-  // In 1.2.0, this brief's service had another name.
-  const renameMove = (id: string) =>
-    briefId === 'pay-after-a-reload' && id === 'service-crash.Shop' ? 'service-crash.Payments' : id;
   return {
-    briefId,
+    briefId: fields.get('brief'),
     design: fields.get('design'),
     cards: fields.get('cards'),
-    attack: fields.get('attack')?.split(' ').map(renameMove),
+    attack: fields.get('attack')?.split(' '),
   };
 }
+
+/** Says why a link to a replaced brief doesn't open. The successor may reuse its card ids, with other meanings. */
+export const describeReplacedBrief = (successor: { readonly title: string }): string =>
+  `Its cards are no longer in the course. Build the design again in the puzzle “${successor.title}”.`;

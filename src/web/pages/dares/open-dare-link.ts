@@ -3,7 +3,7 @@ import type { ComponentProps } from 'react';
 import { loadSharedDare } from '#/course/dares/dare-play';
 import { findCurrent } from '#/course/grading/successors';
 import { MAX_MOVE_LENGTH } from '#/course/puzzles/play-limits';
-import { getDarePath, parseDareHash } from '#/web/cards/dare/dare-link';
+import { describeReplacedBrief, getDarePath, parseDareHash } from '#/web/cards/dare/dare-link';
 import { cacheLesson } from '#/web/pages/lesson/lesson-download';
 import { loadPuzzle } from '#/web/pages/puzzles/load-puzzles';
 import { getPuzzlePath } from '#/web/pages/puzzles/puzzle-order';
@@ -22,7 +22,7 @@ export async function openDareLink(hash: string): Promise<OpenedLink> {
   if (briefId === null || design === null || design.length > MAX_MOVE_LENGTH) return DAMAGED;
   const listed = findCurrent(puzzles, briefId);
   if (!listed) return DAMAGED;
-  if (listed.id !== briefId) return { isRetired: true };
+  if (listed.id !== briefId) return describeReplacedBrief(listed);
   const brief = await loadPuzzle(listed).catch(() => undefined);
   if (!brief) return NOT_DOWNLOADED;
   const loaded = brief.module ? null : loadSharedDare(brief, design);

@@ -1,4 +1,4 @@
-/** Reads the links of the retired design editor, and those to dares that no puzzle has the cards for. */
+/** Reads the links of the retired design editor, and its links to dares. */
 
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import { getStartArrangement, parseArrangement } from '#/course/briefs/arrangement';
@@ -7,21 +7,21 @@ import { DAMAGED_LINK, decodeDesign, type NamedDesign } from '#/course/designs/d
 import { findCurrent } from '#/course/grading/successors';
 import { MAX_MOVE_LENGTH } from '#/course/puzzles/play-limits';
 import { DesignError } from '#/engine/designs/schema';
+import { describeReplacedBrief } from '#/web/cards/dare/dare-link';
 import { loadPuzzle } from '#/web/pages/puzzles/load-puzzles';
 import { readLinkedCode } from './read-linked-code';
 
 type ListedPuzzle = (typeof puzzles)[number];
 
 export interface LinkedDesign extends NamedDesign {
-  /** The brief that it is for, or that brief's successor. */
+  /** The brief that it is for. */
   readonly puzzle?: ListedPuzzle;
 }
 
 const NOT_DOWNLOADED = 'Its cards couldn’t be downloaded. Check your connection, and reload the page.';
 
 /** @param cards The id of an arrangement, or null for the brief's first design. */
-async function loadBriefDesign(puzzle: ListedPuzzle, id: string, cards: string | null) {
-  if (id !== puzzle.id) return (await import('#/course/briefs/retired-briefs')).readRetiredDesign(id, cards);
+async function loadBriefDesign(puzzle: ListedPuzzle, cards: string | null) {
   const loaded = await loadPuzzle(puzzle);
   if (!loaded || loaded.module) return null;
   const brief = loaded.puzzle;
@@ -49,7 +49,8 @@ export async function readDesignLink(hash: string): Promise<LinkedDesign | strin
   const puzzle = findCurrent(puzzles, brief);
   const hasLostCards = design === undefined && Object.keys(unknown).length > 0;
   if (!puzzle || hasLostCards) return DAMAGED_LINK;
-  return loadBriefDesign(puzzle, brief, design?.slice(0, MAX_MOVE_LENGTH) ?? null).then(
+  if (puzzle.id !== brief) return describeReplacedBrief(puzzle);
+  return loadBriefDesign(puzzle, design?.slice(0, MAX_MOVE_LENGTH) ?? null).then(
     (named) => (named ? { ...named, puzzle } : DAMAGED_LINK),
     () => NOT_DOWNLOADED,
   );
