@@ -17,8 +17,6 @@ interface IncidentPanelProps {
   loaded: LoadedIncident;
   /** Wraps the title in a heading. Defaults to an `h3`. */
   renderTitle?: ((title: string) => ReactNode) | undefined;
-  /** Called once, when the run has ended and the fix is on the screen. */
-  onConclusion?: (() => void) | undefined;
   /** A large button that leads on. It appears with the fix. */
   next?: ReactNode;
 }

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import { getStartUs } from '#/course/puzzles/fault-spans';
 import { getLiveResult, judgeTry, setUpTry } from '#/course/puzzles/live';
 import { TitleBand } from '#/web/puzzle/frame/bands';
@@ -24,7 +24,6 @@ interface IncidentReplayProps {
   /** False after Show me. */
   isSolved: boolean;
   renderTitle: (title: string) => ReactNode;
-  onConclusion?: (() => void) | undefined;
   next?: ReactNode;
 }
 
@@ -50,7 +49,7 @@ function Fix({ text, isShown }: { text: string; isShown: boolean }) {
 }
 
 /** Names an incident's fallacy, plays its run, and then shows the fix. */
-export function IncidentReplay({ loaded, isSolved, renderTitle, onConclusion, next }: IncidentReplayProps) {
+export function IncidentReplay({ loaded, isSolved, renderTitle, next }: IncidentReplayProps) {
   const { incident, puzzle } = loaded;
   const fallacy = fallacies[incident.fallacy];
   const { player, reaction } = useMemo(() => prepareRun(loaded), [loaded]);
@@ -60,10 +59,6 @@ export function IncidentReplay({ loaded, isSolved, renderTitle, onConclusion, ne
   // The fix stays while the learner goes back through the run.
   const [isConcluded, setIsConcluded] = useState(false);
   if (hasEnded && !isConcluded) setIsConcluded(true);
-  const conclude = useEffectEvent(() => onConclusion?.());
-  useEffect(() => {
-    if (isConcluded) conclude();
-  }, [isConcluded]);
 
   const result: ResultLine = {
     ...(isSolved ? { verdict: 'Right', tone: 'success' } : { verdict: 'The answer:' }),

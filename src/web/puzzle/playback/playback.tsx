@@ -5,10 +5,9 @@ import { describeOutcome } from '#/course/puzzles/describe-play';
 import type { Play } from '#/course/puzzles/play';
 import type { Micros } from '#/engine/sim';
 import type { Player } from '#/web/player';
-import { BackIcon, IconButton, PauseIcon, PlayIcon, ResetIcon, SkipIcon, StepIcon } from '#/web/ui';
+import { IconButton, PauseIcon, PlayIcon, SkipIcon, StepIcon } from '#/web/ui';
 import { useReducedMotion } from '#/web/ui/use-reduced-motion';
 import { useIsActive } from '../frame/ActiveRegion';
-import styles from './playback.module.css';
 import { useSpeed } from './use-speed';
 
 /** A move stays for this long, plus the time to read its sentence. */
@@ -137,16 +136,12 @@ export function combinePlaybacks(all: readonly Playback[]): Playback {
   };
 }
 
-const TOGGLES = {
-  playing: { label: 'Pause', icon: <PauseIcon /> },
-  paused: { label: 'Play', icon: <PlayIcon /> },
-  ended: { label: 'Play again', icon: <ResetIcon /> },
-};
+const TOGGLE_LABELS = { playing: 'Pause', paused: 'Play', ended: 'Play again' };
 
-/** For a frame's toolbar, where a round arrow would look like Reset. Unavailable without a playback. */
+/** Keeps its triangle after the end, because a round arrow would look like Reset. Unavailable without a playback. */
 export const PlayButton = ({ playback }: { playback: Pick<Playback, 'state' | 'toggle'> | null }) => (
   <IconButton
-    label={TOGGLES[playback?.state ?? 'paused'].label}
+    label={TOGGLE_LABELS[playback?.state ?? 'paused']}
     icon={playback?.state === 'playing' ? <PauseIcon /> : <PlayIcon />}
     unavailable={!playback}
     onClick={playback?.toggle}
@@ -165,26 +160,3 @@ export const StepButton = ({ playback }: { playback: Playback | null }) => (
 export const SkipButton = ({ playback: { state, skip } }: { playback: Pick<Playback, 'state' | 'skip'> }) => (
   <IconButton label="Skip to the result" icon={<SkipIcon />} unavailable={state === 'ended'} onClick={skip} />
 );
-
-export function PlaybackButtons({ playback: { state, toggle, step, stepBack } }: { playback: Playback }) {
-  return (
-    <>
-      <IconButton
-        variant="plain"
-        className={styles.step}
-        label="Step back"
-        icon={<BackIcon />}
-        onClick={stepBack}
-      />
-      <IconButton variant="plain" className={styles.step} {...TOGGLES[state]} onClick={toggle} />
-      <IconButton
-        variant="plain"
-        className={styles.step}
-        label="Step forward"
-        icon={<StepIcon />}
-        unavailable={state === 'ended'}
-        onClick={step}
-      />
-    </>
-  );
-}
