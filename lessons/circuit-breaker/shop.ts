@@ -31,7 +31,7 @@ export const hasPaymentsCrashed = run.has({ type: 'crashed', node: 'payments' })
 export const losesNothing = run.has({ type: 'dropped' }, 0);
 
 export const complaint = { person: 'Sam', mood: 'annoyed', says: 'They wait for nothing!' } as const;
-export const lostSales = { person: 'Cem', mood: 'annoyed', says: 'Let me pay!' } as const;
+export const lostSales = { person: 'Sam', mood: 'annoyed' } as const;
 
 export const isIn = (mode: string) => now.node('shop', { state: { breaker: { mode } } });
 

@@ -12,6 +12,7 @@ import { ms, second } from '#/engine/units';
 import { ANSWER, drawText, ERROR, REQUEST } from '../service/load-marks';
 import { GOODPUT_WINDOW_US, toPercent } from '../service/traffic-spec';
 import type { ClientState } from './client';
+import { drawConveyor } from './draw-conveyor';
 import { listEndedCalls } from './list-ended-calls';
 import { getCapacity, isAwaited } from './observe';
 import type { TierState } from './tier';
@@ -19,8 +20,8 @@ import type { CascadeParams } from './types';
 
 const REQUESTS_PER_TILE = 10;
 /** The oldest request is on the right. The belt is as long as the queue may get. */
-const BELT = { right: 340, y: 176, pitch: 30 };
-const ROWS = { labels: 96, users: 122, tiles: 154, footer: 194 };
+const BELT = { right: 340, y: 156, pitch: 30 };
+const ROWS = { labels: 85, users: 109, tiles: 138, footer: 172 };
 /** How long a finished request stays at the end of the belt, which would otherwise flicker. */
 const LINGER_US = 150 * ms;
 const CROWD = ['Alice', 'Bob', 'Nora'];
@@ -68,23 +69,23 @@ function drawUsers(run: SceneRun): Mark[] {
         name,
         mood: moods[i] ?? 'calm',
         at: at('users', 36 * (i - 1)),
-        size: 44,
+        size: 40,
       }),
     ),
-    drawText('users', at('users', 0, -32), `Users wait ${userTimeoutUs / second} s`, { size: 15 }),
+    drawText('users', at('users', 0, -29), `Users wait ${userTimeoutUs / second} s`, { size: 15 }),
     ...(calls.length > 0 || run.now > second
-      ? [drawText('users', at('users', 0, 36), share, { size: 16, tone })]
+      ? [drawText('users', at('users', 0, 31), share, { size: 16, tone })]
       : []),
     {
       type: 'dots',
-      at: at('users', 78, 37),
+      at: at('users', 78, 32),
       items: Array.from({ length: Math.min(late, 5) }, () => ANSWER),
       size: 9.5,
       step: [10, 0],
       rows: { length: 3, step: [5, -8.5] },
     },
-    { type: 'glyph', at: at('users', 88, 43), glyph: 'bin', size: 42 },
-    drawText(undefined, at('users', 109, 35), formatCount(late, 'late answer'), {
+    { type: 'glyph', at: at('users', 88, 37), glyph: 'bin', size: 38 },
+    drawText(undefined, at('users', 109, 30), formatCount(late, 'late answer'), {
       size: 15,
       align: 'start',
       isLight: late === 0,
@@ -126,18 +127,9 @@ function drawQueue({ view }: SceneRun): Mark[] {
   const waitedUs = database.monotonic - (queue[0]?.arrivedUs ?? database.monotonic);
   const gone = queue.filter((job) => !isAwaited(view, job)).length;
   const width = BELT.pitch * (Math.ceil(queueCapacity / REQUESTS_PER_TILE) + 1);
-  const rollerCount = (2 * width) / BELT.pitch;
   const age = waitedUs >= 100 * ms ? `, oldest ${(waitedUs / second).toFixed(1)} s` : '';
   return [
-    { type: 'token', node, at: [BELT.right, BELT.y], align: 'end', width, height: 12, look: 'solid' },
-    {
-      type: 'dots',
-      node,
-      at: [BELT.right - BELT.pitch / 4, BELT.y],
-      items: Array.from({ length: rollerCount }, () => ({ look: 'tint' })),
-      size: 6,
-      step: [-BELT.pitch / 2, 0],
-    },
+    ...drawConveyor(node, [BELT.right - width, BELT.y], width),
     // Free places, so that no flag stands where the users and their requests will be.
     {
       type: 'dots',
@@ -181,37 +173,37 @@ function drawRequests({ view, getRecentEntries }: SceneRun): QueueMark[] {
       glyph: 'request',
       size: 16,
       width: BELT.pitch - 3,
-      height: 28,
+      height: 24,
     } as const;
     const name = QUEUED_USERS[i % QUEUED_USERS.length] as string;
     return hasUser
       ? [
-          { type: 'person', at: [x, ROWS.users], name, mood, size: 40 },
+          { type: 'person', at: [x, ROWS.users], name, mood, size: 36 },
           { ...tile, tone: 'stored', look: 'solid' },
         ]
       : [
-          { type: 'glyph', at: [x, ROWS.users + 4], glyph: 'cross', size: 22, tone: 'failed' },
+          { type: 'glyph', at: [x, ROWS.users + 3], glyph: 'cross', size: 22, tone: 'failed' },
           { ...tile, tone: 'plain', look: 'tint' },
         ];
   });
 }
 
 export const deadlinesScene: Scene = {
-  size: [414, 202],
+  size: [414, 180],
   sampleEvery: 6,
   streamWidth: 5,
   maxBend: 16,
 
   place: () => ({
-    users: { at: [60, 40], shape: 'none', size: [116, 46] },
-    web: { at: [376, 40], shape: 'box', size: [58, 48] },
-    database: { at: [376, 156], shape: 'database', size: [62, 54] },
+    users: { at: [60, 36], shape: 'none', size: [116, 40] },
+    web: { at: [376, 36], shape: 'box', size: [58, 48] },
+    database: { at: [376, 135], shape: 'database', size: [62, 54] },
   }),
 
   draw: (run) => [
     ...drawUsers(run),
     { type: 'glyph', node: 'web', at: run.at('web', 0, -8), glyph: 'browser', size: 25 },
-    drawText('web', run.at('web', 0, 13), 'Web', { size: 14 }),
+    drawText('web', run.at('web', 0, 13), 'Web', { size: 15 }),
     ...drawDatabase(run),
     ...drawQueue(run),
   ],

@@ -1,41 +1,28 @@
-/** The scenes of the busy shop. On a shelf below it, each customer's parcel stands under their coin. */
+/** The scenes of the busy shop: its customers, its workers at the counter, and the two services that they call. */
 
 import { getCrowdMoods } from '#/engine/contracts/mood';
-import type { Mark, Point, QueueMark, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
-import { getNodeDisk, getNodeState, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
-import { getEffects } from '#/engine/contracts/spec';
+import type { Mark, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
+import { getNodeState, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import type { View } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import { type BusyShopState, getPurchaseTimerName } from './busy-shop';
+import { createReport, getPendingCustomers, PARCEL_DEADLINE_US, type Report } from './busy-shop-spec';
 import {
-  createReport,
-  getOutbox,
-  getPendingCustomers,
-  PARCEL_DEADLINE_US,
-  type Report,
-} from './busy-shop-spec';
-import { formatCustomer } from './crowd';
+  drawLabel,
+  drawPurchases,
+  drawShelf,
+  drawTotals,
+  SLOW_CALL_US,
+  type TextOptions,
+} from './draw-shelf';
 import { type CheckoutParams, DEFAULT_PARAMS } from './params';
-import { type CheckoutDisk, isSameOrder, type Order } from './types';
+import { isSameOrder, type Order } from './types';
 
 const GLYPHS = { order: 'mail', charge: 'card', receipt: 'receipt', ship: 'parcel' } as const;
 const CROWD = ['Cleo', 'Ann', 'Ben'];
 /** The crowd's moods follow this many of the latest customers. */
 const RECENT_CUSTOMERS = 6;
 const WORKERS = ['Raj', 'Kim', 'Dan', 'Ivy'];
-/** With more customers than columns, several share one. */
-export const SHELF = { left: 3, width: 414, columns: 30, coinY: 157, parcelY: 173, labelY: 197 };
-const PITCH = SHELF.width / SHELF.columns;
-
-/** Twice a normal charge. Only a longer wait is drawn, so that a healthy shop doesn't flicker. */
-const SLOW_CALL_US = 200_000;
-
-type TextOptions = Partial<Extract<Mark, { type: 'text' }>>;
-
-/** Draws nothing without a text. */
-const drawLabel = (at: Point, text: string | false, options?: TextOptions): Mark[] =>
-  text ? [{ type: 'text', at, text, size: 15, ...options }] : [];
-
 const getShop = (view: View) => getRoleNodes(view, 'store')[0];
 
 /** Returns whether a message about an order was lost on its way to or from a service. No node knows this. */
@@ -193,135 +180,13 @@ function drawService(run: SceneRun, node: string, glyph: 'card' | 'parcel'): Mar
     !getRunParams<CheckoutParams>(view).timeouts &&
     history.outages.some((outage) => outage.node === node) &&
     listSlowCalls(run).some(({ service }) => service === node);
-  const options: TextOptions = { node, size: 14, ...(isBack && { tone: 'ok', isInverse: true }) };
+  const options: TextOptions = { node, ...(isBack && { tone: 'ok', isInverse: true }) };
   const name = drawLabel(at(node, 0, isBack ? -9 : 12), run.getName(node), options);
   if (!isBack) return [...name, { type: 'glyph', node, at: at(node, 0, -8), glyph, size: 26 }];
   return [
     { type: 'body', node, tone: 'ok', isSolid: true },
     ...name,
     ...drawLabel(at(node, 0, 9), 'up again', options),
-  ];
-}
-
-/** Returns the position of each column of the shelf that has one of these orders. */
-function listColumns(view: View, orders: readonly Order[]): readonly number[] {
-  const { purchases } = getRunParams<CheckoutParams>(view);
-  const customers = new Set(orders.map(({ from }) => from));
-  const perColumn = Math.ceil(purchases / SHELF.columns);
-  const buyers = Array.from({ length: purchases }, (_, buyer) => buyer).filter((buyer) =>
-    customers.has(formatCustomer(buyer)),
-  );
-  return [...new Set(buyers.map((buyer) => SHELF.left + PITCH * (Math.floor(buyer / perColumn) + 0.5)))];
-}
-
-/** Draws the coins and parcels. A column has no parcel while one of its customers has paid for nothing. */
-function drawPurchases({ view }: SceneRun): QueueMark[] {
-  const { charges = [] } = getNodeDisk<CheckoutDisk>(getRoleNodes(view, 'payments')[0]);
-  const { parcels = [] } = getNodeDisk<CheckoutDisk>(getRoleNodes(view, 'warehouse')[0]);
-  const shipped = new Set(parcels.map(({ from }) => from));
-  const gaps = listColumns(
-    view,
-    charges.filter(({ from }) => !shipped.has(from)),
-  );
-  const draw = (glyph: 'coin' | 'parcel', xs: readonly number[], y: number) =>
-    xs.map((x): QueueMark => ({ type: 'glyph', at: [x, y], glyph, size: 16 }));
-  return [
-    ...draw('coin', listColumns(view, charges), SHELF.coinY),
-    ...draw(
-      'parcel',
-      listColumns(view, parcels).filter((x) => !gaps.includes(x)),
-      SHELF.parcelY,
-    ),
-  ];
-}
-
-/** Returns the charges that no parcel will follow, as far as anyone can tell yet. */
-function listUnshipped({ view, hasEnded }: SceneRun, { involved }: Report) {
-  const pending = hasEnded ? new Set() : getPendingCustomers(view);
-  return involved.unshipped.filter(({ value }) => !pending.has(value.from));
-}
-
-/** Draws the shelf, with a cross for each missing parcel, and a red ground behind what is wrong or doubled. */
-function drawShelf(run: SceneRun, report: Report): Mark[] {
-  const { wrongCharges, repeatedParcels } = report.involved;
-  const unshipped = listUnshipped(run, report);
-  const getColumns = (effects: readonly { readonly value: Order }[]) =>
-    listColumns(
-      run.view,
-      effects.map(({ value }) => value),
-    );
-  const drawGround = (effects: typeof repeatedParcels, y: number) =>
-    getColumns(effects).map(
-      (x): Mark => ({
-        type: 'token',
-        at: [x, y],
-        width: PITCH + 2,
-        height: 20,
-        look: 'solid',
-        tone: run.mark(effects, 'failed' as const),
-      }),
-    );
-  return [
-    {
-      type: 'token',
-      at: [SHELF.left, SHELF.parcelY + 11],
-      align: 'start',
-      width: SHELF.width,
-      height: 5,
-      look: 'solid',
-    },
-    ...drawGround(wrongCharges, SHELF.coinY - 2),
-    ...drawGround(repeatedParcels, SHELF.parcelY),
-    ...getColumns(unshipped).map(
-      (x): Mark => ({
-        type: 'glyph',
-        at: [x, SHELF.parcelY],
-        glyph: 'cross',
-        size: 15,
-        tone: run.mark(unshipped, 'failed' as const),
-      }),
-    ),
-    // Free places, so that no flag stands where the coins and parcels will be.
-    {
-      type: 'dots',
-      at: [SHELF.left + 15, SHELF.coinY + 8],
-      items: [null, null],
-      size: 30,
-      step: [SHELF.width - 30, 0],
-    },
-  ];
-}
-
-/** Counts what happened to the customers' money and parcels. That outlasts a crash, so it doesn't fade. */
-function drawTotals(run: SceneRun, report: Report): Mark[] {
-  const { mark, view, history } = run;
-  const { chargedTwice, wrongAmount, doubleParcels, involved } = report;
-  const y = SHELF.labelY;
-  const countCustomers = (orders: readonly Order[]) => new Set(orders.map(({ from }) => from)).size;
-  function describeParcels(): readonly [string | false, SceneTone] {
-    const unshipped = listUnshipped(run, report);
-    const missing = countCustomers(unshipped.map(({ value }) => value));
-    if (missing > 0) return [`${missing} paid, no parcel`, mark(unshipped, 'failed')];
-    if (doubleParcels > 0) return [`${doubleParcels} got too many`, mark(involved.repeatedParcels, 'failed')];
-    const late = involved.unshipped.filter((charge) => run.now - charge.at > SLOW_CALL_US);
-    const count = getOutbox(view).filter(({ from }) => late.some(({ value }) => value.from === from)).length;
-    return [count > 0 && `${count} in the outbox`, 'waiting'];
-  }
-  const [parcelText, parcelTone] = describeParcels();
-  const overpaid =
-    chargedTwice > 0 ? `${chargedTwice} paid again` : wrongAmount > 0 && `${wrongAmount} overpaid`;
-  const lostRecords = report.lostOrders + report.lostCharges;
-  return [
-    { type: 'glyph', at: [11, y], glyph: 'coin', size: 16 },
-    ...drawLabel([21, y], `${report.paid} paid`, { align: 'start' }),
-    { type: 'glyph', at: [90, y], glyph: 'parcel', size: 16 },
-    ...drawLabel([100, y], `${getEffects(history, 'parcels').length} shipped`, { align: 'start' }),
-    ...drawLabel([238, y], overpaid, { tone: mark(involved.wrongCharges, 'failed') }),
-    ...drawLabel([417, y], parcelText, { align: 'end', tone: parcelTone }),
-    ...drawLabel([3, 32], lostRecords > 0 && `${formatCount(lostRecords, 'record')} lost`, {
-      align: 'start',
-      tone: mark(involved.erased, 'failed'),
-    }),
   ];
 }
 
@@ -332,7 +197,7 @@ function drawDashboard({ at }: SceneRun, { errors, timeouts }: Report): Mark[] {
   const tone = isGreen ? 'ok' : 'failed';
   return [
     { type: 'token', at: at('shop', 0, -65), tone, look: 'solid', width: 140, height: 37 },
-    ...drawLabel(at('shop', 16, -74), 'Dashboard', { size: 14, tone, isInverse: true, isLight: true }),
+    ...drawLabel(at('shop', 16, -74), 'Dashboard', { tone, isInverse: true, isLight: true }),
     ...drawLabel(at('shop', 16, -58), text, { size: 17, tone, isInverse: true }),
     {
       type: 'token',
@@ -380,13 +245,12 @@ export function drawPatterns(run: SceneRun): Mark[] {
       .filter((name) => patterns[name])
       .join(', ');
   const others = join({ key: deduplicates, outbox, breaker });
-  const marks = drawLabel(at('shop', 0, -76), others, { tone: 'stored', size: 14 });
+  const marks = drawLabel(at('shop', 0, -76), others, { tone: 'stored' });
   if (timeouts)
     return [
       ...marks,
       ...drawLabel(at('shop', 0, -58), join({ timeout: true, 'retry charges': tries > 1 }), {
         tone: 'stored',
-        size: 14,
       }),
     ];
   if (listSlowCalls(run).length === 0) return marks;
@@ -401,7 +265,7 @@ export function drawPatterns(run: SceneRun): Mark[] {
       text: 'no timeout',
       tone: 'waiting',
       look: 'solid',
-      size: others ? 14 : 17,
+      size: others ? 15 : 17,
       height,
     },
   ];
@@ -417,8 +281,8 @@ export const createShopScene = (drawPanel: (run: SceneRun, report: Report) => Ma
     customers: { at: [51, 84], shape: 'none', size: [100, 42] },
     train: { at: [18, 18], shape: 'none', size: [34, 34] },
     shop: { at: [208, 84], shape: 'box', size: [150, 84] },
-    payments: { at: [377, 25], shape: 'box', size: [82, 46] },
-    warehouse: { at: [377, 121], shape: 'box', size: [82, 46] },
+    payments: { at: [375, 25], shape: 'box', size: [88, 46] },
+    warehouse: { at: [375, 121], shape: 'box', size: [88, 46] },
   }),
   draw(run) {
     const report = createReport(run.history);

@@ -3,9 +3,10 @@
 import type { Mark, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { getEffects } from '#/engine/contracts/spec';
 import { formatCount } from '#/engine/text';
-import { createShopScene, drawPatterns, SHELF } from './busy-shop-scene';
+import { createShopScene, drawPatterns } from './busy-shop-scene';
 import type { Report } from './busy-shop-spec';
 import { formatCustomer } from './crowd';
+import { SHELF } from './draw-shelf';
 import { DAYS, DEFAULT_PARAMS, SHOP_DAY_US } from './params';
 import type { Order } from './types';
 
@@ -54,7 +55,6 @@ function getFate(
 function drawDay(run: SceneRun, report: Report, name: string, day: number): Mark[] {
   const width = SHELF.width / DAYS.length;
   const x = SHELF.left + width * (day + 0.5);
-  const hasBegun = run.now >= day * SHOP_DAY_US;
   const fates = Array.from({ length: CUSTOMERS_PER_DAY }, (_, i) =>
     getFate(run, report, day * CUSTOMERS_PER_DAY + i),
   );
@@ -64,16 +64,16 @@ function drawDay(run: SceneRun, report: Report, name: string, day: number): Mark
       type: 'text',
       at: [x, SHELF.labelY],
       text: release ? `${name}: ${release}` : name,
-      size: 14,
-      isLight: !hasBegun,
+      size: 15,
+      isLight: true,
     },
     ...(day > 0
       ? [
           {
             type: 'token',
-            at: [x - width / 2, SHELF.parcelY + 33],
+            at: [x - width / 2, SHELF.parcelY + 31],
             width: 1.5,
-            height: 44,
+            height: 40,
             look: 'solid',
           } as const,
         ]
@@ -88,13 +88,13 @@ function drawDay(run: SceneRun, report: Report, name: string, day: number): Mark
     ...marks,
     {
       type: 'token',
-      at: [x, SHELF.labelY + 21],
+      at: [x, SHELF.labelY + 19],
       text,
       tone: worst.tone,
       look,
       size: 15,
       width: 112,
-      height: 22,
+      height: 20,
     },
   ];
 }
@@ -104,5 +104,5 @@ export const releasesScene: Scene = {
     ...drawPatterns(run),
     ...DAYS.flatMap((name, day) => drawDay(run, report, name, day)),
   ]),
-  size: [420, 230],
+  size: [420, 226],
 };

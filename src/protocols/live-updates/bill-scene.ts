@@ -24,8 +24,8 @@ const MAX_NEWS = 3;
 const MAX_POLL_INTERVAL_US = 600 * second;
 
 /** The heaps stand on it, and their labels below it. */
-const TABLE_Y = 222;
-const LABEL_Y = 237;
+const TABLE_Y = 207;
+const LABEL_Y = 221;
 /** A page in the heap stands for this many messages, and a coin for what they cost at their usual size. */
 const MESSAGES_PER_PAGE = 4;
 const DOLLARS_PER_MESSAGE = 1.8;
@@ -125,8 +125,8 @@ function drawCourier({ at }: SceneRun, { reports }: BillFacts): Mark[] {
 function drawHeap(glyph: GlyphName, count: number, centreX: number, size: number): Mark[] {
   const places = HEAP.slice(0, Math.ceil(count)).toSorted((a, b) => b.row - a.row);
   const getPlace = ({ x, row }: (typeof HEAP)[number]): Point => [
-    centreX + 0.56 * size * (x - 2.5),
-    TABLE_Y - size * (0.48 + 0.42 * row),
+    centreX + 0.6 * size * (x - 2.5),
+    TABLE_Y - size * (0.48 + 0.38 * row),
   ];
   return places.map((place) => ({ type: 'glyph', at: getPlace(place), glyph, size }));
 }
@@ -138,9 +138,9 @@ function drawBill({ dollars, messages, receipts }: BillFacts): Mark[] {
   const areTiny = dollars < (messages * DOLLARS_PER_MESSAGE) / 4;
   const marks: Mark[] = [
     { type: 'token', at: [210, TABLE_Y + 2], width: 414, height: 5, look: 'solid' },
-    ...drawHeap('coin', dollars / (MESSAGES_PER_PAGE * DOLLARS_PER_MESSAGE), 76, areTiny ? 20 : 36),
+    ...drawHeap('coin', dollars / (MESSAGES_PER_PAGE * DOLLARS_PER_MESSAGE), 76, areTiny ? 20 : 33),
     { type: 'text', at: [6, LABEL_Y + 1], align: 'start', size: 19, text: `Bill: ${formatDollars(dollars)}` },
-    ...drawHeap('document', repeats / MESSAGES_PER_PAGE, 226, areTiny ? 18 : 36),
+    ...drawHeap('document', repeats / MESSAGES_PER_PAGE, 226, areTiny ? 18 : 33),
     {
       type: 'text',
       at: [222, LABEL_Y],
@@ -174,7 +174,7 @@ function drawBill({ dollars, messages, receipts }: BillFacts): Mark[] {
   if (messages > 1 && Math.abs(dollars - messages * DOLLARS_PER_MESSAGE) < 0.01)
     marks.push({
       type: 'text',
-      at: [12, TABLE_Y - 76],
+      at: [52, TABLE_Y - 67],
       align: 'start',
       size: 15,
       text: `${messages} × ${formatDollars(DOLLARS_PER_MESSAGE)}`,
@@ -183,7 +183,7 @@ function drawBill({ dollars, messages, receipts }: BillFacts): Mark[] {
   if (missing > 0)
     marks.push({
       type: 'text',
-      at: [226, TABLE_Y - 76],
+      at: [226, TABLE_Y - 67],
       size: 15,
       text: `${missing} missing`,
       tone: 'fault',
@@ -223,7 +223,7 @@ function describeEvent({ trigger, after }: SceneEvent): string | null {
 }
 
 export const billScene: Scene = {
-  size: [420, 248],
+  size: [420, 232],
   maxBend: 14,
   place: () => ({
     phone: { at: [332, 86], shape: 'box', size: [80, 98] },
