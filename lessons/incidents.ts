@@ -92,7 +92,7 @@ export type Incident = { [Answer in FallacyId]: IncidentOf<Answer> }[FallacyId];
 export const incidents: readonly Incident[] = [
   {
     id: 'slow-menu',
-    title: 'The menu that drags',
+    title: 'Hungry in Sydney',
     story:
       'Our server in London has a menu of 12 dishes, each a line of text. Nora opens it in Sydney, and waits 2.1 s. The server is almost idle, and nothing fails.',
     log: [
@@ -120,7 +120,7 @@ export const incidents: readonly Incident[] = [
     id: 'wrong-shop',
     title: 'A stranger answers',
     story:
-      'Nora’s first order worked. Her second was answered by a hairdresser, who has never sold a pizza. Her third worked again, although we had fixed nothing.',
+      'Nora’s first order worked. Her second was answered by a hairdresser, who has never sold a pizza. Her third worked again, although we had fixed nothing. The log shows where her phone sent them.',
     log: ['order 1  to Elm St  OK', 'order 2  to Elm St  “not here”', 'order 3  to Oak St  OK'],
     fallacy: 'topology',
     puzzle: 'order-at-the-old-address',

@@ -69,7 +69,7 @@ export const stops: readonly Stop[] = [
     id: 'fallacies',
     name: 'The fallacies',
     lesson: 'network-is-reliable',
-    lead: 'The first shop assumed that every message arrives. That is one of eight famous false beliefs, the *fallacies of distributed computing*.',
+    lead: 'It is easy to assume that every message arrives. That is one of eight famous false beliefs, the *fallacies of distributed computing*.',
     question: 'Can you spot the others in an incident?',
     screens: [
       { kind: 'incident', id: 'slow-menu' },
@@ -107,26 +107,26 @@ export const stops: readonly Stop[] = [
     ],
     conclusion: {
       title: 'A partition makes you choose',
-      text: 'A copy that is cut off from the majority must refuse, or risk a wrong answer. Choose for each kind of data.',
+      text: 'If the other side can write, a copy that is cut off must refuse, or risk a wrong answer. Choose for each kind of data.',
     },
   },
   {
     id: 'consistency',
     name: 'Consistency',
     lesson: 'spectrum',
-    lead: 'A bank may prefer to refuse. A chat would rather answer, even if its copies differ for a while.',
+    lead: 'A bank may prefer to refuse. A chat would rather answer, even if its copies differ.',
     question: 'How much may copies disagree?',
     screens: [
       { kind: 'puzzle', id: 'dinner', puzzle: 'two-restaurants', controls: ['partition'] },
       {
         kind: 'idea',
         id: 'four-models',
-        title: 'Four promises, from strong to weak',
+        title: 'Four promises about what you see',
         text: ['A *consistency model* says which surprises can’t happen. You will choose one next.'],
         terms: [
-          ['Linearizable', 'As if there were one copy: you see every write that finished before you asked.'],
+          ['Linearizable', 'CAP’s consistency: you see every write that finished before you asked.'],
           ['Sequential', 'Everyone sees the same order, but some may see it late.'],
-          ['Causal', 'Nobody sees a reply before its question.'],
+          ['Causal', 'Nobody sees an effect before its cause.'],
           ['Eventual', 'The copies agree in the end, if the writing stops.'],
         ],
         still: 'two-restaurants',
@@ -135,7 +135,7 @@ export const stops: readonly Stop[] = [
     ],
     conclusion: {
       title: 'Take the weakest promise that is enough',
-      text: 'A stronger consistency model rules out more surprises, but can make your users wait for other servers.',
+      text: 'Linearizable, sequential, causal, eventual: a stronger model rules out more surprises, but can make your users wait.',
     },
   },
   {
@@ -146,6 +146,7 @@ export const stops: readonly Stop[] = [
     question: 'Why not just sort by time?',
     screens: [
       { kind: 'puzzle', id: 'lamp', puzzle: 'ignore-the-off', controls: ['slider'] },
+      { kind: 'puzzle', id: 'two-clocks', puzzle: 'keep-the-lamp-on' },
       {
         kind: 'idea',
         id: 'skew',
@@ -164,13 +165,13 @@ export const stops: readonly Stop[] = [
         kind: 'round',
         id: 'fix-the-lamp',
         safeguard: 'versions',
-        goal: 'Let the replicas number the writes, instead of reading their clocks.',
+        goal: 'Let the replicas count instead: a write gets the highest version that its replica has heard of, plus 1.',
         prompt: 'B’s clock is still slow. Watch what B gives to Ann’s “off”.',
       },
     ],
     conclusion: {
       title: 'Count, instead of reading a clock',
-      text: 'Timestamps from two machines don’t prove which write came first. A version number puts a write after those that its server had heard of, but not after others.',
+      text: 'Timestamps from two machines don’t prove which write came first. Version numbers do, if the second replica has heard of the first write. To be sure, let a single server give them out.',
     },
   },
   {
@@ -181,18 +182,19 @@ export const stops: readonly Stop[] = [
     question: 'What if every service retries at once?',
     screens: [
       { kind: 'puzzle', id: 'shop', puzzle: 'keep-the-shop-down', controls: ['crash'] },
+      { kind: 'puzzle', id: 'rescue', puzzle: 'stop-the-storm' },
       {
         kind: 'idea',
         id: 'four-failures',
         title: 'A failure can outlive its cause',
         text: [
-          'The fault lasts 2 s. But callers that hear nothing retry, and their retries keep the queue full. That is the first of four ways to fail:',
+          'The fault lasts 2 s. But callers that hear nothing retry, and their retries keep the queue full. Here are four failures to plan for:',
         ],
         terms: [
           ['Cascading failure', 'One part’s trouble spreads to the others.'],
-          ['Partial failure', 'Some parts are down, and slow looks just like dead.'],
-          ['Split brain', 'Both sides of a partition think that they are in charge.'],
-          ['Byzantine failure', 'A part still answers, but what it says is false.'],
+          ['Partial failure', 'Some parts fail, while the others go on working.'],
+          ['Split brain', 'Two servers both think that they are in charge.'],
+          ['Byzantine failure', 'A part keeps talking, but may say anything.'],
         ],
         still: 'keep-the-shop-down',
       },
@@ -200,7 +202,7 @@ export const stops: readonly Stop[] = [
         kind: 'round',
         id: 'fix-the-shop',
         safeguard: 'budget',
-        goal: 'Give each service a retry budget: one retry for every ten requests.',
+        goal: 'Prevent the storm with a retry budget: one retry for every ten requests.',
         prompt: 'The fault is the same. Watch the database’s queue after it.',
       },
     ],
@@ -213,13 +215,13 @@ export const stops: readonly Stop[] = [
 
 /** The last stop ends on this question, and the last page answers it. */
 export const ending = {
-  lead: 'You have broken a payment, a bank, a chat, a lamp and a shop. None of them needed a villain, only a machine that hadn’t heard.',
+  lead: 'A payment, a bank, a chat, a lamp and a shop can all break without a villain. A missing message or a wrong clock is enough.',
   question: 'So what should you check in your own code?',
   checks: [
-    ['What if no answer comes?', 'Set a timeout.'],
-    ['Is a retry safe?', 'Send an idempotency key.'],
+    ['What if no answer comes?', 'Use a timeout. The call may still have run.'],
+    ['Is a retry safe?', 'Save an idempotency key with the work, under a unique index.'],
     ['Can retries pile up?', 'Give them a budget.'],
     ['May the answer be out of date?', 'Choose a consistency model.'],
-    ['Does it compare two machines’ clocks?', 'Use versions instead.'],
+    ['Does it sort writes by time?', 'Let a single server number them.'],
   ],
 } as const;

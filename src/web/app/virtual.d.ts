@@ -7,7 +7,7 @@ declare module 'virtual:lessons' {
   export const lessons: ListedLesson[];
   /** How long a beginner takes for the tour, rounded up to five, from `tooling/scripts/playing-time.ts`. */
   export const tourMinutes: number;
-  /** The same for each stop, rounded up to a minute. */
+  /** The same for each stop, to the nearest minute. */
   export const stopMinutes: number[];
 }
 

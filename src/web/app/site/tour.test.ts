@@ -67,7 +67,7 @@ test.each([
   click(getElement('[role=switch]'));
   await expect.poll(() => readParts('feedback').join()).toContain(cure);
   await expect.poll(() => getProgress().puzzles[key]?.best).toEqual([]);
-  expect(readDots().at(-1)).toBe('Task 2, done unaided');
+  expect(readDots().at(-1)).toBe('Task 3, done unaided');
   expect(findButton('Continue')).toBeDefined();
 });
 

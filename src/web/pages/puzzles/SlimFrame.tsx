@@ -42,7 +42,7 @@ export function SlimFrame({ label, title, dots = [], links, children }: Props) {
             <li key={to}>
               <Link
                 to={to}
-                title={name}
+                title={formatMarkedName(name, mark)}
                 aria-label={formatMarkedName(name, mark)}
                 aria-current={isCurrent ? 'page' : undefined}
               >

@@ -14,8 +14,6 @@ import { VisuallyHidden } from '#/web/ui';
 import type { Screen } from '../../../../lessons/tour';
 import { getTourPath, saveWin } from './tour-progress';
 
-const TITLE = 'Now fix it';
-
 /**
  * Returns a sandbox's safeguard with the tour's words, and with the opening's attack as its own.
  * @throws If the sandbox has no such safeguard.
@@ -54,7 +52,7 @@ function Round({
   return (
     <RoundPanel
       {...props}
-      label={TITLE}
+      label="Goal"
       winningMoves={winningMoves}
       savedMoves={moves}
       onChange={setMoves}
@@ -70,7 +68,7 @@ export function RoundScreen(props: RoundScreenProps) {
   return (
     <>
       <VisuallyHidden>
-        <PageTitle>{TITLE}</PageTitle>
+        <PageTitle>Now fix it</PageTitle>
       </VisuallyHidden>
       {/* After a reload, the learner's attack arrives later than the page. */}
       <ActiveRegion key={best?.join()}>

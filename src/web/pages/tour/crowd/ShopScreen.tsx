@@ -8,21 +8,14 @@ import { StoryPanel } from '../StoryPanel';
 import { getScreenKey, saveWin } from '../tour-progress';
 import styles from './CrowdScreen.module.css';
 import { CUSTOMER_COUNT } from './crowd';
-import { describeShop } from './describe-shop';
 import { PercentSlider } from './PercentSlider';
 import { type Phase, ShopStage } from './ShopStage';
-import {
-  compileShops,
-  LOSS_STEP_PERCENT,
-  MAX_LOSS_PERCENT,
-  MAX_TRIES,
-  serveCustomers,
-} from './serve-customers';
+import { compileShops, LOSS_STEP_PERCENT, MAX_LOSS_PERCENT, serveCustomers } from './serve-customers';
 import { PRICE_DOLLARS } from './shop-timeline';
 
 const INTRODUCTION = {
   title: `Now ${CUSTOMER_COUNT} customers, and no attacker`,
-  text: `Each wants a $${PRICE_DOLLARS} pizza, and their phone tries up to ${MAX_TRIES} times. Payments looks up the key, charges, and then saves the key, all in its own storage. Any message can get lost.`,
+  text: `Each wants a $${PRICE_DOLLARS} pizza, and their phone retries until it has a receipt. Payments looks up the key, charges, and then saves the key, all in its own storage. Any message can get lost.`,
 };
 
 const PLAYING = {
@@ -30,11 +23,21 @@ const PLAYING = {
   text: 'Requests go to Payments, and receipts come back. A cross marks a lost message. At the end, each customer gets a card statement.',
 };
 
+const BROKEN = {
+  title: 'Bad luck is enough',
+  text: 'A lost message stopped Payments between charging and saving the key, so the retry charged again. Now switch on the safe key.',
+};
+
+const FIXED = {
+  title: 'Now a retry is safe',
+  text: 'Storage now saves the key and the charge together, or neither. And its unique index refuses a second copy of a key, even if two tries overlap.',
+};
+
 export function ShopScreen({ id, loaded, next }: { id: string; loaded: LoadedBrief; next: ReactNode }) {
   const prefersReducedMotion = useReducedMotion();
   const shops = useMemo(() => compileShops(loaded), [loaded]);
   const [phase, setPhase] = useState<Phase>('ready');
-  const [lossPercent, setLossPercent] = useState(2 * LOSS_STEP_PERCENT);
+  const [lossPercent, setLossPercent] = useState(3 * LOSS_STEP_PERCENT);
   const [isSafe, setIsSafe] = useState(false);
   const before = useMemo(() => serveCustomers(shops.unsafe, lossPercent), [shops, lossPercent]);
   const after = useMemo(() => serveCustomers(shops.safe, lossPercent), [shops, lossPercent]);
@@ -50,9 +53,7 @@ export function ShopScreen({ id, loaded, next }: { id: string; loaded: LoadedBri
     play();
   }
 
-  const { title, text } = { ready: INTRODUCTION, playing: PLAYING, ended: describeShop(isSafe, customers) }[
-    phase
-  ];
+  const { title, text } = { ready: INTRODUCTION, playing: PLAYING, ended: isSafe ? FIXED : BROKEN }[phase];
   const hasOpened = phase === 'ended' || isSafe;
   const controls = (
     <>

@@ -6,8 +6,7 @@ import { interpolate } from '#/web/drawing/geometry';
 import { drawGlyph, group, path, polylinePath, type Shape } from '#/web/drawing/shapes';
 import { drawToken } from '#/web/stage/marks/draw-marks';
 import { CrowdStage } from './CrowdStage';
-import { formatShopHeadline } from './describe-shop';
-import { type Customer, countFate, type Try } from './serve-customers';
+import { type Customer, isOvercharged, type Try } from './serve-customers';
 import {
   FLIGHT_MS,
   getEndMs,
@@ -22,12 +21,6 @@ export type Phase = 'ready' | 'playing' | 'ended';
 /** A tab that was hidden goes on where it was. */
 const MAX_FRAME_MS = 200;
 const CROSS = 'M-9-9 9 9M9-9-9 9';
-
-const COUNTS = [
-  { fate: 'served', label: 'served', tone: 'ok' },
-  { fate: 'overcharged', label: 'overcharged', tone: 'harm' },
-  { fate: 'unanswered', label: 'gave up', tone: 'waiting' },
-] as const;
 
 /** @param progress From 0 when it is sent to 1 when it is due. A lost message stops halfway, and fades. */
 function drawMessage(
@@ -104,11 +97,12 @@ export function ShopStage({ customers, before, phase, setPhase }: Props) {
       setNowMs(0);
     };
   }, [customers, phase, setPhase]);
+  const overcharged = customers.filter(isOvercharged).length;
+  const text = overcharged > 0 ? `${overcharged} of ${customers.length} overcharged` : 'Nobody overcharged';
   return phase === 'ended' ? (
     <CrowdStage
       faces={customers.map((customer, i) => getFinalFace(customer, before[i] as Customer))}
-      headline={{ text: formatShopHeadline(customers), detail: 'Their card statements have arrived' }}
-      counts={COUNTS.map(({ fate, ...look }) => ({ ...look, count: countFate(customers, fate) }))}
+      headline={{ text, detail: 'Their card statements have arrived' }}
     />
   ) : (
     <CrowdStage

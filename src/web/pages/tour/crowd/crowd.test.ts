@@ -6,14 +6,7 @@ import type { Brief } from '#/course/schema/puzzle';
 import { applyMove } from '#/engine/designs/apply-move';
 import { listFailureMoves, listFreeMoves } from '#/engine/designs/moves';
 import { createInitialState } from '#/engine/designs/state';
-import { describeShop, formatShopHeadline } from './describe-shop';
-import {
-  compileShops,
-  countFate,
-  LOSS_STEP_PERCENT,
-  MAX_LOSS_PERCENT,
-  serveCustomers,
-} from './serve-customers';
+import { compileShops, LOSS_STEP_PERCENT, MAX_LOSS_PERCENT, serveCustomers } from './serve-customers';
 import { serveQueue } from './serve-queue';
 import { getEndMs, getFinalFace, getPayingFace } from './shop-timeline';
 
@@ -50,24 +43,14 @@ describe('the shop', () => {
       expect(tries.find(({ charges }) => charges === 1)?.lost).toEqual(['storage']);
   });
 
-  it.each(losses)('charges once for each receipt with the safe key (%i percent)', (loss) => {
-    const customers = serveCustomers(safe, loss);
-    expect(formatShopHeadline(customers)).toBe('Nobody overcharged');
-    expect(customers.filter(({ hasReceipt, charges }) => hasReceipt && charges !== 1)).toEqual([]);
-  });
-
-  it('says how many customers got no answer', () => {
-    const customers = serveCustomers(safe, MAX_LOSS_PERCENT);
-    const count = countFate(customers, 'unanswered');
-    expect(describeShop(true, customers).text).toContain(`${count} customers still heard nothing`);
+  it.each(losses)('charges each customer once with the safe key (%i percent)', (loss) => {
+    expect(new Set(serveCustomers(safe, loss).map(({ charges }) => charges))).toEqual(new Set([1]));
   });
 
   it('lets a customer scream only after their statement shows a second charge', () => {
     const customers = serveCustomers(unsafe, MAX_LOSS_PERCENT);
     for (const [i, customer] of customers.entries()) {
-      expect(getPayingFace(customer, i, getEndMs(customers) - 1).mood).toBe(
-        customer.hasReceipt ? 'pleased' : 'annoyed',
-      );
+      expect(getPayingFace(customer, i, getEndMs(customers) - 1).mood).toBe('pleased');
       expect(getFinalFace(customer, customer).mood === 'upset').toBe(customer.charges > 1);
     }
   });

@@ -11,10 +11,8 @@ import { createInitialState, getStep } from '#/engine/designs/state';
 import { bernoulli, draw, hashStreamName, Purpose } from '#/engine/sim/rng';
 import { CUSTOMER_COUNT } from './crowd';
 
-/** A phone gives up after this many requests. */
-export const MAX_TRIES = 5;
-export const MAX_LOSS_PERCENT = 20;
-export const LOSS_STEP_PERCENT = 5;
+export const MAX_LOSS_PERCENT = 10;
+export const LOSS_STEP_PERCENT = 2;
 
 const SEED = 1;
 /** The brief's item that counts the charges. */
@@ -28,7 +26,8 @@ export interface Try {
   readonly charges: number;
 }
 
-export interface Customer extends Omit<Try, 'lost'> {
+/** Their phone retries until it has a receipt. */
+export interface Customer extends Pick<Try, 'charges'> {
   readonly tries: readonly Try[];
   /** The interpreter's run. A request that the service never got is no move. */
   readonly moves: readonly Move[];
@@ -80,7 +79,7 @@ function serveCustomer(program: Program, lossPercent: number, customer: number):
     state = applyMove(program, state, move).state;
   }
 
-  while (tries.length < MAX_TRIES && !getResult().hasReceipt) {
+  while (!getResult().hasReceipt) {
     const lost: Try['lost'][number][] = [];
     if (isLost('request')) lost.push('request');
     else makeMove({ kind: 'request', user: 0 });
@@ -94,19 +93,11 @@ function serveCustomer(program: Program, lossPercent: number, customer: number):
     }
     tries.push({ lost, ...getResult() });
   }
-  return { tries, moves, ...getResult() };
+  return { tries, moves, charges: getResult().charges };
 }
 
 /** Each try ends before the next starts, and nothing crashes. So a design can pass here, and still fail the search. */
 export const serveCustomers = (program: Program, lossPercent: number): Customer[] =>
   range(CUSTOMER_COUNT).map((customer) => serveCustomer(program, lossPercent, customer));
 
-export type Fate = 'served' | 'overcharged' | 'unanswered';
-
-export function getFate({ charges, hasReceipt }: Omit<Try, 'lost'>): Fate {
-  if (charges > 1) return 'overcharged';
-  return hasReceipt ? 'served' : 'unanswered';
-}
-
-export const countFate = (customers: readonly Customer[], fate: Fate): number =>
-  customers.filter((customer) => getFate(customer) === fate).length;
+export const isOvercharged = ({ charges }: Customer): boolean => charges > 1;
