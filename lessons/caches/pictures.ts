@@ -178,7 +178,7 @@ const stampedeTimeline = {
   parts: {
     waiting: { label: 'a visitor waits', tone: 'waiting', look: 'tint' },
     query: { label: 'the database works', tone: 'waiting' },
-    rejected: { label: 'rejected', tone: 'waiting', look: 'hole' },
+    rejected: { label: 'rejected', tone: 'failed', look: 'hole' },
     cached: { label: 'the entry is cached', tone: 'ok' },
   },
   fromUs: 0,

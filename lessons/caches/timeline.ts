@@ -17,7 +17,7 @@ const deletion = { on: { type: 'sent', kind: 'delete' }, isDeciding: true } as c
 const rejection = {
   on: { type: 'sent', kind: 'rejected', nth: 1 },
   label: 'rejects',
-  tone: 'waiting',
+  tone: 'failed',
 } as const;
 
 /** Shows which reaches the cache first: the reader's old “set $10”, or the writer's delete. */

@@ -21,7 +21,7 @@ const oracle: SceneOracle = (run) => {
   );
   const isStale = cached !== undefined && cached !== stored;
   const oldPrices = sum(marks, (mark) =>
-    mark.type === 'token' && mark.text?.endsWith('saw $10') ? Number.parseInt(mark.text, 10) : 0,
+    'text' in mark && mark.text?.endsWith('saw $10') ? Number.parseInt(mark.text, 10) : 0,
   );
   const reasons: Reasons = {
     'The database’s disk was wiped.': hasLostDisk('database'),
@@ -55,6 +55,7 @@ const oracle: SceneOracle = (run) => {
     !getTexts('database').includes(stored) && 'the database shows the wrong price',
     getTexts('cache').find((text) => text.startsWith('$')) !== cached && 'the cache shows the wrong price',
     getTexts('cache').includes('Cache (stale)') !== isStale && 'is wrong about a stale cache',
+    getTexts('cache').includes('set after delete') && !hasLateSet && 'shows a late set that never came',
     cached !== undefined &&
       run.checkNumbers({ price: Number(stored.slice(1)), cachedPrice: Number(cached.slice(1)) }),
     !isStale && Number(run.result.numbers.staleReads) > oldPrices && 'counts stale reads that no visitor had',
