@@ -200,7 +200,7 @@ export const poison = picture.timeline({
   isToScale: true,
   from: 0,
   until: 19 * second,
-  marks: [{ at: { type: 'timer fired', name: 'work' }, icon: 'wrong', tone: 'waiting' }],
+  marks: [{ at: { type: 'timer fired', name: 'work' }, icon: 'wrong', tone: 'failed' }],
   bands: [{ text: 'dead letter', from: { type: 'persisted', key: 'job', contains: 'dead letter' } }],
   verdict: (facts, { deadLetters }) =>
     deadLetters

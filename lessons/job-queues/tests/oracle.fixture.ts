@@ -56,13 +56,18 @@ const oracle: SceneOracle = (run) => {
     reasons,
     ...errors,
     !getTexts('queue').some((text) => text.endsWith(job?.status ?? 'empty')) && 'the job’s status is wrong',
+    marks.some((mark) => mark.type === 'glyph' && mark.glyph === 'lock') !== (job?.status === 'hidden') &&
+      'the lock is wrong',
     tones.some((tone, i) => (tone === 'wrong') !== i > 0) && 'doesn’t mark exactly the extra books',
   ];
 };
 
 export default oracle;
 
-export const laneOracle: LaneOracle = ({ node, label, texts }) => {
+export const laneOracle: LaneOracle = ({ node, label, texts, marks }) => {
   if (node === 'queue') return label === (texts.includes('job hidden') ? 'job hidden' : '');
-  return label === (texts.includes('working') || texts.includes('waiting') ? 'has job' : '');
+  const isBusy = marks.some(
+    (mark) => mark.node === node && (mark.alt === 'working' || mark.alt === 'waiting'),
+  );
+  return label === (isBusy ? 'has job' : '');
 };

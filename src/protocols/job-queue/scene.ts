@@ -1,4 +1,7 @@
-/** The scene of a job queue: the queue's visibility timeout races the worker's progress, each as a ring. */
+/**
+ * The scene of a job queue. The job is a photo, which the queue keeps locked while a worker has a copy. The visibility
+ * timeout races the worker's progress, each as a ring.
+ */
 
 import type { Mark, Scene, SceneEvent, SceneRun, Token } from '#/engine/contracts/scene';
 import { getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
@@ -14,15 +17,30 @@ const MAX_BOOKS = 3;
 /** A try fast-forwards after this many deliveries, which only happens if the job keeps failing. */
 const WATCHED_DELIVERIES = 3;
 
+const ROLLERS = Array.from({ length: 6 }, () => ({ look: 'tint' }) as const);
+const JOB_TONES = {
+  visible: 'stored',
+  hidden: 'waiting',
+  deleted: 'plain',
+  'dead letter': 'failed',
+} as const;
+const ACTIVITIES = {
+  idle: 'idle',
+  'looking up': 'looking up',
+  working: 'working',
+  printing: 'waiting',
+  down: 'down',
+};
+
 const MESSAGES: Record<keyof JobMessages, Token | null> = {
   poll: null,
-  job: { text: 'job', tone: 'stored', look: 'solid', size: 15 },
+  job: { text: 'job', glyph: 'photo', tone: 'stored', size: 15 },
   heartbeat: { glyph: 'heart', size: 24 },
   delete: { text: 'delete', tone: 'ok', look: 'solid' },
   lookup: { text: 'order?' },
   found: { text: 'found' },
-  missing: { text: 'not found', tone: 'waiting' },
-  print: { text: 'print', size: 15 },
+  missing: { text: 'not found', tone: 'failed' },
+  print: { text: 'print', glyph: 'photo', size: 15 },
   printed: { text: 'ok', tone: 'ok' },
 };
 
@@ -36,82 +54,118 @@ function drawRing({ id, timers, status }: NodeView, name: string): Mark[] {
 function drawQueue({ at, mark, history, params }: SceneRun, queue: NodeView): Mark[] {
   const node = queue.id;
   const { status, delivery = 0 } = getNodeDisk<JobDisk>(queue).job ?? {};
-  const tone = mark(getEffects<Job>(history, 'job'), status === 'visible' ? ('stored' as const) : undefined);
+  const tone = mark(getEffects<Job>(history, 'job'), status && JOB_TONES[status]);
   const label = { type: 'text', node, size: 15 } as const;
+  const glyph = { type: 'glyph', node } as const;
+  const taker = getEffects<Attempt>(history, 'started').at(-1)?.value.worker;
   const timeout = formatDuration(Number(params.visibilityTimeoutUs));
-  const marks: Mark[] = [
-    { ...label, at: at(node), text: 'Queue', size: 16 },
-    { ...label, at: at(node, 2, -54), text: `timeout ${timeout}`, isLight: true },
+  const marks: (Mark | false)[] = [
+    { ...label, at: at(node, 0, -28), text: 'Queue' },
+    { ...label, at: at(node, 0, -66), text: `timeout ${timeout}`, isLight: true },
+    { type: 'token', node, at: at(node, 0, 25), width: 62, height: 9, look: 'solid' },
+    { type: 'dots', node, at: at(node, -25, 25), items: ROLLERS, size: 5, step: [10, 0] },
+    (status === 'visible' || status === 'hidden') && {
+      ...glyph,
+      at: at(node, 0, 2),
+      glyph: 'photo',
+      size: 46,
+    },
+    status === 'hidden' && { ...glyph, at: at(node, 14, 3), glyph: 'lock', size: 36 },
+    status === 'dead letter' && { ...glyph, at: at(node, 0, 2), glyph: 'bin', size: 36 },
     {
       ...label,
-      at: at(node, 2, 54),
+      at: at(node, 0, 65),
       text: status && status !== 'dead letter' ? `job ${status}` : (status ?? 'empty'),
       tone,
     },
+    delivery === 1 &&
+      status === 'hidden' &&
+      taker !== undefined && { ...label, at: at(node, 0, 83), text: `taken by ${taker}`, isLight: true },
+    delivery > 1 && { ...label, at: at(node, 0, 83), text: `sent ${delivery} times`, tone: 'waiting' },
     ...drawRing(queue, VISIBILITY_TIMER),
   ];
-  if (delivery > 1)
-    marks.push({ ...label, at: at(node, 6, 73), text: `sent ${delivery} times`, tone: 'waiting' });
-  return marks;
+  return marks.filter((shown) => shown !== false);
 }
 
-function drawWorker({ at, getName }: SceneRun, worker: NodeView): Mark[] {
+/** Returns whether a worker's last attempt began, and never ended. */
+const hasUnfinishedJob = ({ history }: SceneRun, worker: string) =>
+  history.effects.findLast(({ node, name }) => node === worker && (name === 'started' || name === 'ended'))
+    ?.name === 'started';
+
+function drawWorker(run: SceneRun, worker: NodeView): Mark[] {
+  const { at, getName, view } = run;
   const node = worker.id;
   const phase = getNodeState<WorkerState>(worker)?.phase;
-  const activity = phase === 'printing' ? 'waiting' : (phase ?? 'down');
-  const label = { type: 'text', node, size: 15 } as const;
-  const marks: Mark[] = [
-    { ...label, at: at(node, 0, -12), text: node, size: 18, alt: getName(node) },
+  const hasJob = phase !== undefined && phase !== 'idle';
+  const hasLostJob = phase === undefined && hasUnfinishedJob(run, node);
+  const isHidden = getNodeDisk<JobDisk>(getRoleNodes(view, 'queue')[0]).job?.status === 'hidden';
+  const activity = worker.status === 'paused' ? 'frozen' : ACTIVITIES[phase ?? 'down'];
+  const picture = { type: 'glyph', node, at: at(node, 0, -12) } as const;
+  // The note stands between the two workers, clear of their links.
+  const note = {
+    type: 'token',
+    node,
+    at: at(node, 0, node === 'A' ? 57 : -57),
+    tail: at(node),
+    size: 14,
+    height: 24,
+  } as const;
+  const marks: (Mark | false)[] = [
+    hasJob && { type: 'body', node, tone: 'stored' },
+    { type: 'text', node, at: at(node, 0, 13), text: getName(node), size: 14 },
     {
-      ...label,
-      at: at(node, 0, 8),
-      text: worker.status === 'paused' ? 'frozen' : activity,
-      isLight: true,
+      ...picture,
+      glyph: hasJob || hasLostJob ? 'photo' : 'gear',
+      size: hasJob || hasLostJob ? 38 : 28,
+      alt: activity,
     },
+    hasLostJob && { ...picture, glyph: 'cross', size: 30, tone: 'failed', alt: 'its work is lost' },
+    activity === 'idle' && isHidden && { ...note, text: 'I see no job' },
     ...drawRing(worker, WORK_TIMER),
   ];
-  return phase && phase !== 'idle' ? [{ type: 'body', node, tone: 'stored' }, ...marks] : marks;
+  return marks.filter((shown) => shown !== false);
 }
 
+/** Draws the printer, and Ann above the shelf for her book. */
 function drawPrinter({ at, mark, history }: SceneRun): Mark[] {
   const node = 'printer';
   const books = getEffects<Attempt>(history, 'books');
   const otherMood = books.length > 1 ? 'annoyed' : 'waiting';
-  const shown = books.length > 0 ? books.slice(0, MAX_BOOKS) : [undefined];
+  const shown = books.slice(0, MAX_BOOKS);
   const tone = mark(books, books.length > 0 ? ('ok' as const) : undefined);
   const label = { type: 'text', size: 15 } as const;
   const marks: Mark[] = [
-    { type: 'body', node, tone: mark(books, 'plain' as const) },
-    { ...label, node, at: at(node), text: 'Printer', size: 16 },
+    { type: 'glyph', node, at: at(node, 0, -11), glyph: 'printer', size: 34 },
+    { ...label, node, at: at(node, 0, 16), text: 'Printer', size: 14 },
+    { type: 'token', at: at(node, 34, 87), width: 104, height: 6, look: 'solid' },
     ...shown.map(
       (book, i): Mark => ({
         type: 'glyph',
         node,
-        at: at(node, 32 * (i - (shown.length - 1) / 2) + 36, 76),
+        at: at(node, 33 * (i - (shown.length - 1) / 2) + 34, 68),
         glyph: 'book',
-        size: 34,
+        size: 35,
         alt: '',
-        count: book ? 1 : 0,
         tone: mark(book, undefined),
       }),
     ),
-    { ...label, node, at: at(node, 36, 103), text: formatCount(books.length, 'book'), tone },
+    { ...label, node, at: at(node, 34, 99), text: formatCount(books.length, 'book'), tone },
     {
       type: 'person',
-      at: at(node, 66, 0),
+      at: at(node, 61, 2),
       name: 'Ann',
       mood: books.length === 1 ? 'pleased' : otherMood,
-      size: 52,
+      size: 56,
     },
     {
       ...label,
-      at: at(node, 94, 45),
+      at: at(node, 87, 42),
       align: 'end',
       text: `Ann ${books.length > 0 ? 'waited' : 'waits'} ${getWaitSeconds(history)} s`,
     },
   ];
   if (getEffects(history, 'ignored').length > 0)
-    marks.push({ ...label, node, at: at(node, 36, 120), text: 'repeat ignored', isLight: true });
+    marks.push({ ...label, node, at: at(node, 34, 113), text: 'repeat ignored', size: 14, isLight: true });
   return marks;
 }
 
@@ -141,13 +195,13 @@ function describeEvent({ trigger, entries }: SceneEvent): string | null {
 }
 
 export const bookScene: Scene = {
-  size: [424, 262],
+  size: [428, 240],
   maxBend: 14,
   place: () => ({
-    queue: { at: [42, 131], shape: 'circle', size: [64, 64] },
-    A: { at: [192, 41], shape: 'circle', size: [66, 66] },
-    B: { at: [192, 221], shape: 'circle', size: [66, 66] },
-    printer: { at: [328, 131], shape: 'circle', size: [64, 64] },
+    queue: { at: [53, 120], shape: 'circle', size: [88, 88] },
+    A: { at: [211, 43], shape: 'circle', size: [72, 72] },
+    B: { at: [211, 197], shape: 'circle', size: [72, 72] },
+    printer: { at: [339, 120], shape: 'circle', size: [64, 64] },
   }),
   draw: (run) => [
     ...getRoleNodes(run.view, 'queue').flatMap((queue) => drawQueue(run, queue)),
