@@ -166,7 +166,7 @@ export const zombie = picture.interleaving({
         ? { text: 'pays the refund', tone: 'ok' }
         : { text: 'pays it again', tone: 'harm' };
     return facts.find({ type: 'sent', kind: 'rejected', from: 'database' })
-      ? { text: 'rejected: the offset has moved', tone: 'waiting' }
+      ? { text: 'rejected: the offset has moved', tone: 'plain' }
       : { text: 'has nothing to pay' };
   },
   state: {
@@ -194,7 +194,7 @@ export const zombie = picture.interleaving({
   ],
 });
 
-const MALFORMED = { text: 'malformed', tone: 'waiting', look: 'solid' } as const;
+const MALFORMED = { text: 'malformed', tone: 'failed', look: 'solid' } as const;
 const STUCK = { text: 'stuck', tone: 'harm', look: 'hole' } as const;
 
 export const poison = picture.logs({

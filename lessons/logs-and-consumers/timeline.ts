@@ -20,8 +20,8 @@ export default defineTimeline({
       (offset) => ({ on: { ...paymentOf(offset), nth: 1 }, label: '#{offset}', tone: 'ok' }) as const,
     ),
     { on: payment, label: '#{offset} again', tone: 'harm', when: [isRepeated] },
-    { on: { type: 'timer fired', node: 'broker' }, label: 'stops waiting', tone: 'waiting' },
+    { on: { type: 'timer fired', node: 'broker' }, label: 'stops waiting', tone: 'failed' },
     { on: { type: 'delivered', kind: 'offset', message: 1 }, label: 'reads offset {offset}' },
-    { on: { type: 'sent', kind: 'rejected' }, label: 'refuses', tone: 'waiting' },
+    { on: { type: 'sent', kind: 'rejected' }, label: 'refuses' },
   ],
 });

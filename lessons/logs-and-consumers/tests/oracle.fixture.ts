@@ -47,6 +47,9 @@ const oracle: SceneOracle = (run) => {
         shows(`${offset} is paid again`) !== count > 1 && `is wrong about the repeat of ${offset}`,
       ];
     }),
+    getTexts('database').includes('paid, not committed') !==
+      ((params.commit === 'before' || params.commit === 'after') &&
+        payments.some(({ offset }) => offset >= Number(committed))) && 'is wrong about uncommitted payments',
     !getTexts('broker').includes(`committed ${committed}`) && 'the committed offset is wrong',
   ];
 };

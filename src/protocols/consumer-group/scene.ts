@@ -1,7 +1,11 @@
-/** The scene of a consumer group: the log with its committed offset, above the payments in the same columns. */
+/**
+ * The scene of a consumer group. The log's refunds stand above their payments, in the same columns, and a pointer shows
+ * where the next consumer will start.
+ */
 
 import type { Mark, Point, Scene, SceneEvent, SceneRun, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
+import { getEffects } from '#/engine/contracts/spec';
 import type { Entry, NodeView } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import type { ConsumerState } from './consumer';
@@ -9,63 +13,68 @@ import { traceRefunds } from './spec';
 import { type GroupDisk, type GroupMessages, storesOffsetInDatabase } from './types';
 
 const SLOTS = 10;
-const WIDE_SLOTS = 3;
+/** A log with no more refunds than customers has room for their faces. */
+const CUSTOMERS = ['Ben', 'Nora', 'Leo'];
+/** From the middle of the broker or the database. Their names stand left of the slots. */
+const ROW = { nameX: -171, left: -128, width: 330 };
 /** A try fast-forwards after this many payments, which only happens if the group never gets ahead. */
 const WATCHED_PAYMENTS = 20;
 
 const getDisk = ({ view }: SceneRun, role: string) => getNodeDisk<GroupDisk>(getRoleNodes(view, role)[0]);
 
-/** Whether the log is so short that its slots have room for words. */
-const hasWideSlots = (run: SceneRun) => (getDisk(run, 'broker').log?.length ?? SLOTS) <= WIDE_SLOTS;
-const getSlotWidth = (run: SceneRun) => (hasWideSlots(run) ? 108 : 29);
+const hasWideSlots = ({ history }: SceneRun) => getEffects(history, 'log').length <= CUSTOMERS.length;
+const getSlotWidth = (run: SceneRun) => ROW.width / (hasWideSlots(run) ? CUSTOMERS.length : SLOTS);
 
-function getSlot(run: SceneRun, node: string, offset: number): Point {
-  const width = getSlotWidth(run);
-  return run.at(node, -165 + width / 2 + offset * (width + 3), 0);
-}
+const getSlot = (run: SceneRun, node: string, offset: number, dx = 0, dy = 0): Point =>
+  run.at(node, ROW.left + (offset + 0.5) * getSlotWidth(run) + dx, dy);
 
-/** Draws a box's name on the left, and a note on the right. */
-function drawHeader({ at, getName }: SceneRun, node: string, dy: number, note: string): Mark[] {
-  const dx = 166;
-  return [
-    { type: 'text', node, at: at(node, -dx, dy), text: getName(node), align: 'start', size: 16 },
-    { type: 'text', node, at: at(node, dx, dy), text: note, align: 'end', size: 14, isLight: true },
-  ];
+/** Draws a label that points at the slot of an offset, from `dy` above or below it. */
+function drawPointer(run: SceneRun, node: string, offset: number, dy: number, token: Token): Mark {
+  const [end, y] = run.at(node, ROW.left + ROW.width, 0);
+  const x = Math.min(getSlot(run, node, offset)[0], end);
+  return {
+    type: 'token',
+    node,
+    at: [Math.min(x, end - 58), y + dy],
+    tail: [x, y],
+    size: 14,
+    height: 19,
+    ...token,
+  };
 }
 
 function drawBroker(run: SceneRun): Mark[] {
-  const { at } = run;
+  const { at, params } = run;
   const node = 'broker';
   const { log = [], committed = 0, assignment } = getDisk(run, 'broker');
   const owner = assignment?.consumer ? `log assigned to ${assignment.consumer}` : 'log unassigned';
+  const isWide = hasWideSlots(run);
   return [
-    ...drawHeader(run, node, -28, ''),
-    { type: 'text', node, at: at(node, -25, -28), text: owner, size: 14, isLight: true },
-    ...log.slice(0, SLOTS).map(
-      ({ offset }): Mark => ({
-        type: 'token',
+    { type: 'text', node, at: at(node, ROW.nameX, -8), text: run.getName(node), size: 15 },
+    { type: 'text', node, at: at(node, ROW.nameX, 8), text: 'log', size: 14, isLight: true, alt: owner },
+    ...log.slice(0, SLOTS).flatMap(({ offset }): Mark[] => [
+      {
+        type: 'glyph',
         node,
-        text: hasWideSlots(run) ? `refund #${offset}` : String(offset),
-        width: getSlotWidth(run),
-        height: 21,
-        size: 15,
+        at: isWide ? getSlot(run, node, offset, -35) : getSlot(run, node, offset, 0, -8),
+        glyph: 'receipt',
+        size: isWide ? 31 : 19,
+      },
+      {
+        type: 'text',
+        node,
+        at: isWide ? getSlot(run, node, offset, 14) : getSlot(run, node, offset, 0, 10),
+        text: isWide ? `refund #${offset}` : String(offset),
+        size: 14,
         alt: '',
-        at: getSlot(run, node, offset),
-        tone: 'stored',
-        look: offset < committed ? 'tint' : 'outline',
-      }),
-    ),
-    {
-      type: 'token',
-      node,
+        tone: offset < committed ? 'plain' : 'stored',
+        isLight: offset < committed,
+      },
+    ]),
+    drawPointer(run, node, committed, -33, {
       text: `committed ${committed}`,
-      tone: 'stored',
-      look: 'solid',
-      at: at(node, 170, -28),
-      align: 'end',
-      size: 14,
-      height: 19,
-    },
+      ...(!storesOffsetInDatabase(params) && { tone: 'stored', look: 'solid' }),
+    }),
   ];
 }
 
@@ -81,82 +90,133 @@ function drawConsumer(run: SceneRun, consumer: NodeView): Mark[] {
   const node = consumer.id;
   const state = getNodeState<ConsumerState>(consumer);
   const { batch = [], position = 0, failures = 0 } = state ?? {};
-  const step = 9;
-  return [
-    { type: 'text', node, at: at(node, 0, -13), text: run.getName(node), size: 14 },
-    {
-      type: 'dots',
-      node,
-      size: step - 1,
-      step: [step, 0],
-      at: at(node, (step * (1 - batch.length)) / 2, 0),
-      items: batch.map(({ offset }) => ({ tone: 'stored', look: offset < position ? 'solid' : 'outline' })),
-    },
+  const isOwner = getDisk(run, 'broker').assignment?.consumer === node;
+  const unpaid = batch.filter(({ offset }) => offset >= position);
+  const step = Math.min(20, 64 / unpaid.length);
+  const marks: (Mark | false)[] = [
+    isOwner && { type: 'body', node, tone: 'stored' },
+    { type: 'text', node, at: at(node, 0, -19), text: run.getName(node), size: 14 },
+    unpaid.length === 0 && { type: 'glyph', node, at: at(node), glyph: 'gear', size: 22 },
+    ...unpaid.map(
+      (_, i): Mark => ({
+        type: 'glyph',
+        node,
+        at: at(node, step * (i - (unpaid.length - 1) / 2), 0),
+        glyph: 'receipt',
+        size: 22,
+      }),
+    ),
     {
       type: 'text',
       node,
-      at: at(node, 0, batch.length > 0 ? 14 : 10),
+      at: at(node, 0, 19),
       text: state ? describeConsumer(state) : 'memory lost',
-      tone: failures > 0 ? 'waiting' : undefined,
+      tone: failures > 0 ? 'failed' : undefined,
       size: 14,
       isLight: true,
     },
+    !isOwner &&
+      batch.length > 0 && {
+        type: 'text',
+        node,
+        at: at(node, 0, 40),
+        text: 'replaced',
+        size: 14,
+        tone: 'waiting',
+      },
+  ];
+  return marks.filter((shown) => shown !== false);
+}
+
+/** Draws what a refund's customer has got: nothing, a coin, or too many. */
+function drawPayment(run: SceneRun, refund: ReturnType<typeof traceRefunds>[number], slot: number): Mark[] {
+  const { entry, offset, repeats, isPaid, isDeadLetter } = refund;
+  const node = 'database';
+  const name = hasWideSlots(run) ? CUSTOMERS[slot] : undefined;
+  const harm = run.mark(isPaid ? repeats : [entry, ...repeats], undefined);
+  const unpaidMood = harm ? 'upset' : 'waiting';
+  const face: Mark[] = name
+    ? [
+        {
+          type: 'person',
+          at: getSlot(run, node, slot, -32),
+          name,
+          mood: isPaid ? 'pleased' : unpaidMood,
+          size: 38,
+          alt: '',
+        },
+      ]
+    : [];
+  const isRepeated = repeats.length > 0;
+  const at = name ? getSlot(run, node, slot, 6) : getSlot(run, node, slot, 0, isRepeated ? -8 : 0);
+  const glyph = { type: 'glyph', node, at, size: name ? 28 : 22 } as const;
+  if (isDeadLetter) return [...face, { ...glyph, glyph: 'bin', alt: `${offset} is set aside` }];
+  if (!isPaid) {
+    const label = {
+      type: 'text',
+      node,
+      size: 14,
+      tone: harm ?? 'plain',
+      isLight: !harm,
+      alt: `${offset} is unpaid`,
+    } as const;
+    return [
+      ...face,
+      name ? { ...label, at: getSlot(run, node, slot, 18), text: 'not paid' } : { ...label, at, text: '$0' },
+    ];
+  }
+  const coin: Mark = { ...glyph, glyph: 'coin', count: repeats.length + 1, alt: `${offset} is paid` };
+  const again: Mark = {
+    type: 'token',
+    node,
+    at: name ? getSlot(run, node, slot, 38) : getSlot(run, node, slot, 0, 11),
+    width: 30,
+    height: name ? 24 : 16,
+    size: 14,
+    look: 'solid',
+    tone: harm ?? 'waiting',
+    text: `×${repeats.length + 1}`,
+    alt: `${offset} is paid again`,
+  };
+  return [...face, coin, ...(isRepeated ? [again] : [])];
+}
+
+/** Underlines the paid refunds that the next consumer would get again. */
+function drawUncommitted(run: SceneRun): Mark[] {
+  const node = 'database';
+  const { committed = 0 } = getDisk(run, 'broker');
+  const { payments = [] } = getDisk(run, node);
+  const last = Math.min(SLOTS - 1, Math.max(...payments.map(({ offset }) => offset)));
+  if (last < committed) return [];
+  const [x, y] = getSlot(run, node, (committed + last) / 2, 0, 26);
+  const width = (last - committed + 1) * getSlotWidth(run) - 6;
+  const textX = Math.min(x, run.at(node, ROW.left + ROW.width - 66, 0)[0]);
+  return [
+    { type: 'token', node, at: [x, y], width, height: 5, tone: 'waiting', look: 'solid' },
+    { type: 'text', node, at: [textX, y + 12], text: 'paid, not committed', size: 14, tone: 'waiting' },
   ];
 }
 
 function drawDatabase(run: SceneRun): Mark[] {
-  const { mark, history, params } = run;
+  const { at, history, params } = run;
   const node = 'database';
-  const { payments = [], 'stored offset': stored = 0 } = getDisk(run, 'database');
+  const { payments = [], 'stored offset': stored = 0 } = getDisk(run, node);
   const total = formatCount(payments.length, 'payment');
-  const cell = {
-    type: 'token',
-    node,
-    width: getSlotWidth(run),
-    height: 23,
-    size: 14,
-  } as const;
-  const refunds = traceRefunds(history).slice(0, SLOTS);
   return [
-    ...drawHeader(
-      run,
-      node,
-      27,
-      storesOffsetInDatabase(params) ? `${total}, stored offset ${stored}` : total,
-    ),
-    ...refunds.flatMap(({ entry, offset, repeats, isPaid, isDeadLetter }, slot): Mark[] => {
-      const at = getSlot(run, node, slot);
-      if (isDeadLetter)
-        return [{ type: 'glyph', node, at, glyph: 'mail', size: 22, alt: `${offset} is set aside` }];
-      if (!isPaid)
-        return [
-          {
-            ...cell,
-            at,
-            text: hasWideSlots(run) ? 'not paid' : String(offset),
-            look: 'ghost',
-            tone: mark([entry, ...repeats], undefined),
-            alt: `${offset} is unpaid`,
-          },
-        ];
-      const coin: Mark = {
-        type: 'glyph',
-        node,
-        at,
-        glyph: 'coin',
-        size: 23,
-        alt: `${offset} is paid`,
-      };
-      const again: Mark = {
-        ...cell,
-        at,
-        look: 'solid',
-        tone: mark(repeats, 'waiting'),
-        text: `${hasWideSlots(run) ? 'paid ' : ''}×${repeats.length + 1}`,
-        alt: `${offset} is paid again`,
-      };
-      return repeats.length > 0 ? [coin, again] : [coin];
-    }),
+    { type: 'text', node, at: at(node, ROW.nameX, -8), text: run.getName(node), size: 15 },
+    { type: 'text', node, at: at(node, ROW.nameX, 8), text: 'payments', size: 14, isLight: true, alt: total },
+    ...traceRefunds(history)
+      .slice(0, SLOTS)
+      .flatMap((refund, slot) => drawPayment(run, refund, slot)),
+    ...(storesOffsetInDatabase(params)
+      ? [
+          drawPointer(run, node, stored, 36, {
+            text: `stored offset ${stored}`,
+            tone: 'stored',
+            look: 'solid',
+          }),
+        ]
+      : drawUncommitted(run)),
   ];
 }
 
@@ -188,14 +248,14 @@ function describeEvent({ trigger, entries }: SceneEvent): string | null {
 }
 
 export const refundsScene: Scene = {
-  size: [396, 264],
+  size: [428, 238],
   maxBend: 2,
 
   place: () => ({
-    broker: { at: [198, 39], shape: 'box', size: [354, 30] },
-    A: { at: [52, 133], shape: 'box', size: [100, 62] },
-    B: { at: [344, 133], shape: 'box', size: [100, 62] },
-    database: { at: [198, 227], shape: 'box', size: [354, 30] },
+    broker: { at: [214, 43], shape: 'box', size: [420, 38] },
+    A: { at: [48, 117], shape: 'box', size: [92, 60] },
+    B: { at: [380, 117], shape: 'box', size: [92, 60] },
+    database: { at: [214, 191], shape: 'box', size: [420, 40] },
   }),
 
   draw: (run) => [
@@ -210,14 +270,14 @@ export const refundsScene: Scene = {
       case 'batch':
         return {
           text: `from #${body.refunds[0]?.offset}`,
-          glyph: 'mail',
+          glyph: 'receipt',
           tone: 'stored',
           size: 15,
         };
       case 'write':
         return {
           text: `#${body.refund.offset}`,
-          glyph: body.refund.isMalformed ? 'mail' : 'coin',
+          glyph: body.refund.isMalformed ? 'receipt' : 'coin',
           size: 15,
         };
       case 'commit':
@@ -230,7 +290,7 @@ export const refundsScene: Scene = {
       case 'rejected':
         return {
           ...(message.from === 'broker' ? { size: 9 } : { text: kind }),
-          tone: 'waiting',
+          tone: 'plain',
           look: 'solid',
         };
       // The database's replies are too quick to watch, and polls never end.
