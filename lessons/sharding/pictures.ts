@@ -274,7 +274,7 @@ export const move = picture.interleaving({
         if (hasGrown(OLD_SHARD)) return { text: 'the old shard confirms it' };
         return hasGrown(NEW_SHARD)
           ? { text: 'the new shard confirms it' }
-          : { text: 'refused, so the app retries', tone: 'waiting' };
+          : { text: 'refused, so the app retries', tone: 'plain' };
       case 'M1':
         return { text: `copies ${formatCount(countRows(after, NEW_SHARD), 'comment')}` };
       case 'M2':

@@ -4,13 +4,18 @@ import { splitList } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, view, params, result } = run;
+  const { history, view, params, result, marks } = run;
   const { getTexts, getEffects, hasEffect, hasCrashed, hasLostDisk } = run;
   const moves = history.flatMap((item) =>
     item.type === 'persisted' && item.key === 'moves' ? [item.value as { key: number; shard: string }] : [],
   );
   const shards = view.nodes.slice(1).map(({ id }) => id);
-  const findShards = (video: number) => shards.filter((id) => getTexts(id).includes(String(video)));
+  const findShards = (video: number) =>
+    shards.filter(
+      (id) =>
+        getTexts(id).includes(String(video)) ||
+        marks.some(({ node, alt }) => node === id && alt === `video ${video}`),
+    );
   // The scene of a single move has no traffic, and shows no other video.
   const tilesPerVideo = params.shardKey === 'video' && params.comments !== 0 ? 1 : 0;
   const { failed, unanswered } = result.requests;

@@ -40,13 +40,13 @@ function drawShard(run: SceneRun, shard: NodeView): Mark[] {
   const isOwner = getOwner(run) === node;
   const { comments = [] } = getNodeDisk<ShardingDisk>(shard);
   const queue = getNodeState<ShardState>(shard)?.queue ?? [];
-  const rows = AUTHORS.map((name, id): Mark => {
+  const rows = AUTHORS.flatMap((name, id): Mark | [] => {
     const row = {
       type: 'token',
       node,
-      at: at(node, 0, 2 + 34 * id),
+      at: at(node, 0, 10 + 30 * id),
       width: 140,
-      height: 28,
+      height: 26,
       size: 16,
     } as const;
     const harm = mark(findRequest(run, id), undefined);
@@ -55,17 +55,18 @@ function drawShard(run: SceneRun, shard: NodeView): Mark[] {
     if (saved) return { ...row, text: formatComment(saved), tone: harm ?? 'stored', look: 'solid' };
     if (place >= 0)
       return { ...row, text: `${name}’s: ${place === 0 ? 'saving…' : 'queued'}`, tone: 'waiting' };
-    return { ...row, text: harm && `${name}’s is missing`, tone: harm, look: 'ghost' };
+    return harm ? { ...row, text: `${name}’s is missing`, tone: harm } : [];
   });
   return [
     { type: 'body', node, tone: isOwner ? 'stored' : 'plain' },
     {
       type: 'text',
       node,
-      at: at(node, 0, -34),
+      at: at(node, 0, -20),
       text: `${getName(node)} (${node === 'shard0' ? 'old' : 'new'})`,
       size: 17,
     },
+    ...(isOwner ? [{ type: 'glyph', node, at: at(node, -46, -56), glyph: 'video', size: 44 } as const] : []),
     ...rows,
   ];
 }
@@ -88,8 +89,8 @@ function describeEvent({ trigger, entries, getName }: SceneEvent): string | null
 export const moveScene: Scene = {
   place: (pick) => ({
     app: { at: pick([214, 190], [180, 44]), shape: 'box', size: [128, 68] },
-    shard0: { at: pick([660, 84], [86, 334]), shape: 'box', size: [160, 120] },
-    shard1: { at: pick([660, 296], [274, 334]), shape: 'box', size: [160, 120] },
+    shard0: { at: pick([660, 84], [86, 334]), shape: 'database', size: [160, 126] },
+    shard1: { at: pick([660, 296], [274, 334]), shape: 'database', size: [160, 126] },
   }),
 
   draw: (run) => [

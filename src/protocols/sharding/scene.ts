@@ -1,5 +1,6 @@
 /** The scene of sharding: the app's rule as a table or a ring, and the videos that each shard owns. */
 
+import { getCrowdMoods } from '#/engine/contracts/mood';
 import type { Mark, NodePlace, Point, QueueMark, Scene, SceneRun } from '#/engine/contracts/scene';
 import {
   asMessage,
@@ -27,6 +28,7 @@ const MOVE_LEGEND = [
 ] as const;
 
 const readApp = (view: View) => getNodeDisk<ShardingDisk>(view.nodes[0]);
+const findMove = (view: View, key: number) => readApp(view).moves?.findLast((move) => move.key === key);
 const countShards = (view: View) => readApp(view).shardCount ?? getRunParams<ShardingParams>(view).shards;
 
 function drawKey(key: number, at: Point, size: number, hasChanged: boolean): Mark {
@@ -106,28 +108,30 @@ function drawRule({ view, at, pick }: SceneRun): Mark[] {
 
 const getQueueStart = ({ at, pick }: SceneRun, node: string) => pick(at(node, -4, 22), at(node, -30, 34));
 
-type Tile = { readonly at: Point; readonly width: number; readonly height: number; readonly size: number };
-
-/** Draws a tile for each video that the shard at an index owns. */
-function drawVideos(
-  { view, history, mark }: SceneRun,
-  node: string,
-  index: number,
-  getTile: (i: number) => Tile,
-): Mark[] {
+/** Returns the videos that the shard at an index owns. */
+function listVideos(view: View, node: string, index: number): number[] {
   const params = getRunParams<ShardingParams>(view);
-  const { moves = [] } = readApp(view);
-  const findMove = (key: number) => moves.findLast((move) => move.key === key);
-  const keys = listKeys(params).filter((key) => {
-    const move = findMove(key);
+  return listKeys(params).filter((key) => {
+    const move = findMove(view, key);
     return move ? move.shard === node : placeKey(key, params.shards, params.placement) === index;
   });
+}
+
+/** Draws a tile for each video of a shard. */
+function drawTiles({ view, history, mark, at, pick }: SceneRun, node: string, index: number): Mark[] {
+  const [pitch, rowLength] = pick([33, 8], [26, 3]) as [number, number];
   const fences = getEffects<number>(history, 'fences').filter((fence) => fence.node === node);
-  return keys.map((key, i): Mark => {
-    const tile = getTile(i);
+  return listVideos(view, node, index).map((key, i): Mark => {
+    const [column, row] = [i % rowLength, Math.floor(i / rowLength)];
+    const tile = {
+      width: pitch - 3,
+      height: pick(30, 19),
+      size: pick(16, 14),
+      at: pick(at(node, -114 + column * pitch, -16), at(node, (column - 1) * pitch, -32 + row * 21)),
+    };
     const fence = fences.find(({ value }) => value === key);
     const comments = history.requests.filter(({ value }) => (value as KeyOwner).key === key);
-    const unfencedLook = findMove(key) ? 'solid' : 'tint';
+    const unfencedLook = findMove(view, key) ? 'solid' : 'tint';
     return {
       type: 'token',
       node,
@@ -154,21 +158,13 @@ function drawShard(run: SceneRun, { id: node }: NodeView, index: number, rate: n
   });
   if (index >= countShards(view))
     return [name, drawNote(node, pick(at(node, 0, -14), at(node)), 'spare', { size: 16 })];
-  const [pitch, rowLength] = pick([33, 8], [26, 3]) as [number, number];
-  const tiles = drawVideos(run, node, index, (i) => {
-    const [column, row] = [i % rowLength, Math.floor(i / rowLength)];
-    return {
-      width: pitch - 3,
-      height: pick(30, 19),
-      size: pick(16, 14),
-      at: pick(at(node, -114 + column * pitch, -16), at(node, (column - 1) * pitch, -32 + row * 21)),
-    };
-  });
   const isOverloaded = rate > WRITES_PER_SECOND;
   return [
     ...(isOverloaded ? [{ type: 'body', node, tone: 'waiting' } as const] : []),
     name,
-    ...(params.shardKey === 'video' ? tiles : [drawNote(node, at(node, 0, -16), 'any video')]),
+    ...(params.shardKey === 'video'
+      ? drawTiles(run, node, index)
+      : [drawNote(node, at(node, 0, -16), 'any video')]),
     {
       type: 'dots',
       node,
@@ -186,11 +182,14 @@ function drawShard(run: SceneRun, { id: node }: NodeView, index: number, rate: n
   ];
 }
 
-/** Returns a function that gives the comments per second that a shard gets. */
-function readRates({ view, history, now }: SceneRun) {
-  // After the last comment, the rates stay as they were.
-  const endUs = (getRunParams<ShardingParams>(view).comments * second) / COMMENTS_PER_SECOND;
-  const rates = getRates(history.requests, Math.min(now, endUs));
+/** Returns the time for which rates are shown. After the last comment, they stay as they were. */
+const getRateTime = ({ view, now }: SceneRun) =>
+  Math.min(now, (getRunParams<ShardingParams>(view).comments * second) / COMMENTS_PER_SECOND);
+
+/** Returns a function that gives how many of some comments a shard gets per second. */
+function readRates(run: SceneRun, comments = run.history.requests) {
+  const { view } = run;
+  const rates = getRates(comments, getRateTime(run));
   return ({ id, status }: NodeView) =>
     status === 'crashed' || view.links.some(({ to, cut }) => cut && to === id) ? 0 : (rates.get(id) ?? 0);
 }
@@ -257,40 +256,109 @@ export const shardsScene: Scene = {
   },
 };
 
+/** A shard's load, as a bar beside it. `left` is from the shard's centre. */
+const GAUGE = { left: 48, y: 12, height: 12, unitsPerComment: 1.1, maxRate: 100 };
+const LIMIT_WIDTH = GAUGE.unitsPerComment * WRITES_PER_SECOND;
+const CROWD = ['Ann', 'Ben', 'Cleo', 'Leo'];
+
 const getRowQueue = ({ at }: SceneRun, node: string) =>
-  ({ type: 'dots', at: at(node, -2, 10), size: 9, step: [10, 0] }) as const;
+  ({ type: 'dots', at: at(node, -25, 14), size: 9, step: [10, 0] }) as const;
+
+/** Draws the comments per second that a shard gets against what it can write, with the viral video's share last. */
+function drawGauge({ at }: SceneRun, node: string, rate: number, viralRate: number): Mark[] {
+  const getX = (value: number) => GAUGE.left + GAUGE.unitsPerComment * Math.min(value, GAUGE.maxRate);
+  const bar = { type: 'token', node, align: 'start', height: GAUGE.height } as const;
+  const parts = [
+    ['stored', 0, rate - viralRate],
+    ['waiting', rate - viralRate, rate],
+  ] as const;
+  const isOverloaded = rate > WRITES_PER_SECOND;
+  return [
+    { ...bar, at: at(node, GAUGE.left, GAUGE.y), width: LIMIT_WIDTH },
+    ...parts
+      .map(([tone, from, to]) => ({
+        ...bar,
+        at: at(node, getX(from), GAUGE.y),
+        width: getX(to) - getX(from),
+        tone,
+        look: 'solid' as const,
+      }))
+      .filter(({ width }) => width > 0),
+    { ...bar, at: at(node, GAUGE.left + LIMIT_WIDTH, GAUGE.y), width: 3, height: 20, look: 'solid' },
+    drawText(node, at(node, getX(Math.max(rate, WRITES_PER_SECOND)) + 7, GAUGE.y), `${rate}/s`, {
+      size: 14,
+      align: 'start',
+      tone: isOverloaded ? 'failed' : 'plain',
+      alt: `gets ${rate}/s, max ${WRITES_PER_SECOND}`,
+    }),
+  ];
+}
+
+/** Draws a shard's videos in a row. The viral one has a star, as in the text. */
+function drawVideos({ at, view, params }: SceneRun, node: string, index: number): Mark[] {
+  if (params.shardKey !== 'video')
+    return [drawNote(node, at(node, GAUGE.left, -10), 'any video', { align: 'start' })];
+  return listVideos(view, node, index).flatMap((key, i): Mark[] => {
+    const x = GAUGE.left + 11 + 25 * i;
+    const video = { type: 'glyph', node, at: at(node, x, -10), glyph: 'video', size: 23 } as const;
+    return isViral(key)
+      ? [
+          { ...video, alt: 'viral video' },
+          { ...video, at: at(node, x + 7, -14), glyph: 'star', size: 24 },
+        ]
+      : [{ ...video, alt: `video ${key}` }];
+  });
+}
 
 /** Draws a shard with its queue, and beside it its videos and its load. */
-function drawRow(run: SceneRun, node: string, index: number, rate: number): Mark[] {
-  const { at, view, history, params } = run;
-  const name = drawText(node, at(node, 0, -10), run.getName(node), { size: 16 });
-  if (index >= countShards(view)) return [name, drawNote(node, at(node, 0, 10), 'spare')];
-  const isOverloaded = rate > WRITES_PER_SECOND;
+function drawRow(run: SceneRun, node: string, index: number, rate: number, viralRate: number): Mark[] {
+  const { at, view, history } = run;
+  const name = drawText(node, at(node, 0, -1), run.getName(node), { size: 15 });
+  if (index >= countShards(view))
+    return [name, drawNote(node, at(node, GAUGE.left, 0), 'spare', { align: 'start' })];
   const rejected = getEffects(history, REJECTION_EFFECT).filter((effect) => effect.node === node).length;
-  const line = { size: 14, align: 'start' } as const;
   return [
-    ...(isOverloaded ? [{ type: 'body', node, tone: 'waiting' } as const] : []),
+    ...(rate > WRITES_PER_SECOND ? [{ type: 'body', node, tone: 'failed' } as const] : []),
     name,
-    drawNote(node, at(node, -31, 9), 'queue', { alt: '' }),
     {
       ...getRowQueue(run, node),
       node,
       items: Array.from({ length: QUEUE_CAPACITY }, () => ({ look: 'tint' })),
+      alt: rejected > 0 ? `${rejected} rejected` : '',
     },
-    ...(params.shardKey === 'video'
-      ? drawVideos(run, node, index, (i) => ({
-          at: at(node, 76 + 24 * i, -14),
-          width: 22,
-          height: 18,
-          size: 14,
-        }))
-      : [drawNote(node, at(node, 65, -14), 'any video', line)]),
-    drawText(node, at(node, 65, 3), `gets ${rate}/s, max ${WRITES_PER_SECOND}`, {
-      ...line,
-      tone: isOverloaded ? 'waiting' : 'plain',
-    }),
+    ...drawVideos(run, node, index),
+    ...drawGauge(run, node, rate, viralRate),
+  ];
+}
+
+/** Draws the people who comment. Their moods follow the comments that ended in the last second. */
+function drawCrowd(run: SceneRun): Mark[] {
+  const { at, history } = run;
+  const sinceUs = getRateTime(run) - second;
+  const recent = history.requests.filter(
+    ({ f, endedAt }) => f === 'comment' && (endedAt ?? 0) > Math.max(0, sinceUs),
+  );
+  const saved = recent.filter(({ outcome }) => outcome === 'ok').length;
+  const failed = recent.length - saved;
+  // Cheering would draw the eye away from those who failed.
+  const moods = getCrowdMoods(
+    CROWD.length,
+    failed > 0 ? { annoyed: failed, calm: saved } : { pleased: saved },
+  );
+  const rejected = getEffects(history, REJECTION_EFFECT).length;
+  return [
+    ...CROWD.map(
+      (name, i): Mark => ({
+        type: 'person',
+        at: at('app', -24 + 42 * (i % 2), i < 2 ? -46 : 48),
+        name,
+        mood: moods[i] ?? 'calm',
+        size: 44,
+        alt: '',
+      }),
+    ),
     ...(rejected > 0
-      ? [drawText(node, at(node, 65, 18), `${rejected} rejected`, { ...line, tone: 'waiting' })]
+      ? [drawText(undefined, at('app', 0, 84), `${rejected} rejected`, { size: 15, tone: 'failed' })]
       : []),
   ];
 }
@@ -305,18 +373,28 @@ export const compactShardsScene: Scene = {
       nodes.map(({ id, role }, i): [string, NodePlace] => [
         id,
         role === 'app'
-          ? { at: [50, 118], shape: 'box', size: [96, 46] }
-          : { at: [220, 38 + (148 * (i - 1)) / (nodes.length - 2)], shape: 'box', size: [116, 44] },
+          ? { at: [50, 113], shape: 'box', size: [96, 44] }
+          : { at: [218, 39 + (148 * (i - 1)) / (nodes.length - 2)], shape: 'database', size: [78, 47] },
       ]),
     ),
   draw(run) {
+    const { at, view, history, params } = run;
     const getRate = readRates(run);
+    const getViralRate = readRates(
+      run,
+      history.requests.filter(({ f, value }) => f === 'comment' && isViral((value as KeyOwner).key)),
+    );
     return [
-      { type: 'person', at: run.at('app', -18, -47), name: 'Ann', mood: 'calm', size: 48 },
-      { type: 'text', at: [285, 7], text: 'videos', size: 14, align: 'start', isLight: true, alt: '' },
-      drawText('app', run.at('app', 0, -10), 'App', { size: 16 }),
-      drawNote('app', run.at('app', 0, 10), `${run.params.shardKey} ID % ${countShards(run.view)}`),
-      ...getRoleNodes(run.view, 'shard').flatMap((shard, i) => drawRow(run, shard.id, i, getRate(shard))),
+      ...drawCrowd(run),
+      drawNote(undefined, at('shard0', GAUGE.left, -31), `max ${WRITES_PER_SECOND} comments/s each`, {
+        align: 'start',
+        alt: '',
+      }),
+      drawText('app', at('app', 0, -10), 'App', { size: 16 }),
+      drawNote('app', at('app', 0, 10), `${params.shardKey} ID % ${countShards(view)}`),
+      ...getRoleNodes(view, 'shard').flatMap((shard, i) =>
+        drawRow(run, shard.id, i, getRate(shard), getViralRate(shard)),
+      ),
     ];
   },
   drawQueues: (run) =>
