@@ -4,7 +4,7 @@
  * after Skip.
  */
 
-import type { LiveControl } from '#/web/puzzle/puzzle-panel-props';
+import type { LiveControl } from '#/course/puzzles/live-moves';
 
 export interface Idea {
   readonly title: string;
