@@ -2,8 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { LearnerTrials } from '#/course/results/learner-trials.fixture';
 import { lessons } from '#/course/results/lesson-results.fixture';
 import { listPuzzleRuns, listPuzzleSystems, loadArticlePuzzles } from '#/course/results/puzzle-runs.fixture';
+import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { sample } from '#/engine/sim/testing/sample.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';
+import retries from '#/protocols/service/scenarios/retries';
 import { checkTrial, findUnwatchableMessages } from './check-scene.fixture';
 
 /** Nodes whose messages are too quick to watch on purpose, because the contrast is the lesson. */
@@ -53,4 +55,10 @@ describe.each(lessons)('the scene of %s', (slug, scenario) => {
       [],
     );
   });
+});
+
+it('draws the fans of the live scores for a plain client too, as the quiz of retries does', async () => {
+  const scenario = schema.parse({ ...retries, scene: 'live-scores' });
+  const module = await loadProtocol(scenario.protocol);
+  expect(checkTrial(scenario, module, { variant: {}, commands: [] }, 12)).toEqual([]);
 });
