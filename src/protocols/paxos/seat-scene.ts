@@ -97,7 +97,7 @@ function describeAttempt(
   });
   if (state?.phase === 'accept' && reports.length > 0 && !reports.some(Boolean))
     return {
-      text: 'Free! I’ll take it',
+      text: 'Free. I’ll take it',
       tone: chosen.some((name) => name !== state.ownValue) ? 'waiting' : 'stored',
     };
   const [text, tone] = describeBallot(run, state) ?? [];
