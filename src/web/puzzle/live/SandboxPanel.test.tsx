@@ -118,7 +118,7 @@ describe('a round', () => {
   });
 
   test.each([
-    [['cut B C', 'cut A B'], 'This is your attack'],
+    [['cut B C', 'cut A B'], 'This is your own attack'],
     // With the majority rule, B would ask C, and the round wouldn't show the rule's price.
     [['cut A B'], 'see if this attack'],
   ])('after the win %j, says “%s”', (winningMoves, prompt) => {
