@@ -69,12 +69,12 @@ export default defineSandbox({
       off: { knobs: { outbox: false } },
       attack: ['off outbox', 'crash warehouse'],
       round: {
-        goal: 'Liveness: every paid order gets a parcel. But this shop has no outbox.',
+        goal: 'Liveness: every paid order gets a parcel. But the outbox is off.',
         prompt: 'The warehouse misses some orders. Watch whether their parcels ever come.',
         breaks: [
           {
             ...say(
-              'The shop sent each order only once. So the missing parcels aren’t late: they will never come, which violates liveness.',
+              'The shop sent each order only once. The missing parcels will never come, which violates liveness.',
               isParcelLost,
               run.has(lostShip),
             ),
