@@ -103,7 +103,7 @@ test('free play replays the learner’s own attack, and a switch breaks it again
   await button(frame, 'Free play').click();
   await expect(feedback(frame)).toContainText('You used this attack');
   await skipToResult(frame);
-  await expect(feedback(frame)).toContainText('Cost: Bob got an error');
+  await expect(feedback(frame)).toContainText('But: Bob got an error');
   await frame.getByRole('switch').first().click();
   await expect(feedback(frame)).toContainText('You broke it');
 });

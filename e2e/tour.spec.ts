@@ -66,7 +66,7 @@ async function playScreen({ page, input, check }: Player, screen: Screen): Promi
       return input.press(page.getByRole('button', { name: answer?.name ?? '' }));
     }
     case 'round':
-      await expect(getByPart(page, 'prompt')).toContainText('your own attack');
+      await expect(getByPart(page, 'prompt')).toContainText('you won with this attack');
       await input.press(page.getByRole('switch'));
       return expect(getByPart(page, 'goal')).toContainText('Protected');
     case 'shop':
@@ -135,7 +135,7 @@ test('plays its opening in motion, and leads to a first win', { tag: '@slow' }, 
   await link(page, 'Continue').click();
   await link(page, 'Stop 1: No answer').click();
   await playScreen(player, stops[0]?.screens[0] as Screen);
-  await expect(link(page, 'Task 1, done unaided')).toBeVisible();
+  await expect(link(page, 'Task 1, done')).toBeVisible();
 });
 
 for (const viewport of [PHONE, LAPTOP]) {

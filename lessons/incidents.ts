@@ -124,7 +124,8 @@ export const incidents: readonly Incident[] = [
     log: ['order 1  to Elm St  OK', 'order 2  to Elm St  “not here”', 'order 3  to Oak St  OK'],
     fallacy: 'topology',
     puzzle: 'order-at-the-old-address',
-    cause: 'Sam’s kitchen has moved, but Nora’s phone keeps each address that it looks up for 6 s.',
+    cause:
+      'Sam’s kitchen has moved, but Nora’s phone keeps each address that it looks up for 6 s, like a DNS cache.',
     fix: 'Keep the old address working until every cached copy has expired.',
     against: {
       reliable: 'Here order 2 did arrive, and was even answered.',

@@ -9,7 +9,8 @@ import type { LiveControl } from '#/course/puzzles/live-moves';
 export interface Idea {
   readonly title: string;
   readonly text: readonly string[];
-  readonly terms?: readonly (readonly [term: string, meaning: string])[];
+  /** A term with a `still` of its own is a button, which shows that picture. */
+  readonly terms?: readonly (readonly [term: string, meaning: string, still?: string])[];
   /** The id of a Live puzzle. The picture is the end of the learner's win, or else of its solution. */
   readonly still: string;
 }
@@ -122,12 +123,12 @@ export const stops: readonly Stop[] = [
         kind: 'idea',
         id: 'four-models',
         title: 'Four promises about what you see',
-        text: ['A *consistency model* says which surprises can’t happen. You will choose one next.'],
+        text: ['A *consistency model* says which surprises can’t happen.'],
         terms: [
-          ['Linearizable', 'CAP’s consistency: you see every write that finished before you asked.'],
-          ['Sequential', 'Everyone sees the same order, but some may see it late.'],
-          ['Causal', 'Nobody sees an effect before its cause.'],
-          ['Eventual', 'The copies agree in the end, if the writing stops.'],
+          ['Linearizable', 'Once “Sushi?” is saved, everyone who looks sees it. This is CAP’s consistency.'],
+          ['Sequential', 'Everyone sees the same order, but may see “Sushi?” late.'],
+          ['Causal', '“OK.” comes after all that Ann had read. Other messages may swap.'],
+          ['Eventual', 'Any order for now. The copies agree in the end, if the writing stops.'],
         ],
         still: 'two-restaurants',
       },
@@ -146,7 +147,6 @@ export const stops: readonly Stop[] = [
     question: 'Why not just sort by time?',
     screens: [
       { kind: 'puzzle', id: 'lamp', puzzle: 'ignore-the-off', controls: ['slider'] },
-      { kind: 'puzzle', id: 'two-clocks', puzzle: 'keep-the-lamp-on' },
       {
         kind: 'idea',
         id: 'skew',
@@ -186,15 +186,15 @@ export const stops: readonly Stop[] = [
       {
         kind: 'idea',
         id: 'four-failures',
-        title: 'A failure can outlive its cause',
+        title: 'Four ways to fail',
         text: [
-          'The fault lasts 2 s. But callers that hear nothing retry, and their retries keep the queue full. Here are four failures to plan for:',
+          'The shop’s fault was short, but its own retries kept it down. That is one of four failures to plan for. *Choose each, to see it.*',
         ],
         terms: [
-          ['Cascading failure', 'One part’s trouble spreads to the others.'],
-          ['Partial failure', 'Some parts fail, while the others go on working.'],
-          ['Split brain', 'Two servers both think that they are in charge.'],
-          ['Byzantine failure', 'A part keeps talking, but may say anything.'],
+          ['Cascading failure', 'One part’s trouble spreads to the others.', 'keep-the-shop-down'],
+          ['Partial failure', 'Some parts fail, while the others go on working.', 'fool-the-monitor'],
+          ['Split brain', 'Two servers both think that they are in charge.', 'seat-both-guests'],
+          ['Byzantine failure', 'A part keeps talking, but may say anything.', 'split-the-bank'],
         ],
         still: 'keep-the-shop-down',
       },

@@ -36,7 +36,7 @@ test('a win elsewhere counts in the tour, and a skipped screen gets no tick', as
   expect(findButton('Continue')).toBeUndefined();
   clickButtons('Skip');
   await expect.poll(() => findButton('Open the shop')).toBeDefined();
-  expect(readDots()).toEqual(['Task 1, done unaided', 'Task 2', 'Task 3']);
+  expect(readDots()).toEqual(['Task 1, done', 'Task 2', 'Task 3']);
 });
 
 test('keeps the place through a reload, the opening and the map', async () => {
@@ -67,7 +67,7 @@ test.each([
   click(getElement('[role=switch]'));
   await expect.poll(() => readParts('feedback').join()).toContain(cure);
   await expect.poll(() => getProgress().puzzles[key]?.best).toEqual([]);
-  expect(readDots().at(-1)).toBe('Task 3, done unaided');
+  expect(readDots().at(-1)).toMatch(/, done$/);
   expect(findButton('Continue')).toBeDefined();
 });
 

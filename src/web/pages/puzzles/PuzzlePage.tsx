@@ -5,6 +5,7 @@ import { useEffect, useState } from 'react';
 import { getHarderGoal } from '#/course/puzzles/harder-goal';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import { emptyProgress, getPuzzleMark, useAllProgress } from '#/web/progress';
+import { formatMarkedName } from '#/web/progress/MarkIcon';
 import { Link, useHash, useSearch } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { Notice } from '#/web/ui';
@@ -38,13 +39,17 @@ export function PuzzlePage({ listed, loaded, isGuess }: Props) {
   const progress = useAllProgress() ?? emptyProgress;
   const list = listPuzzles(filter);
   const firstDot = list.indexOf(listed) - (list.indexOf(listed) % DOT_COUNT);
-  const dots = list.slice(firstDot, firstDot + DOT_COUNT).map((puzzle) => ({
-    to: getPuzzlePath(puzzle, filter),
-    name: puzzle.title,
+  const dots = list.slice(firstDot, firstDot + DOT_COUNT).map((puzzle) => {
+    const isCurrent = puzzle === listed;
     // The mark would give the result away while a trial plays.
-    mark: isResultPending && puzzle === listed ? ('open' as const) : getPuzzleMark(progress, puzzle),
-    isCurrent: puzzle === listed,
-  }));
+    const mark = isResultPending && isCurrent ? 'open' : getPuzzleMark(progress, puzzle);
+    return {
+      to: getPuzzlePath(puzzle, filter),
+      label: formatMarkedName(puzzle.title, mark),
+      mark,
+      isCurrent,
+    };
+  });
   const links = (
     <>
       <Link to={`/learn/${listed.lesson}/`}>Lesson</Link>

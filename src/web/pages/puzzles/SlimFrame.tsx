@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import type { Mark } from '#/web/progress';
-import { formatMarkedName, MarkIcon } from '#/web/progress/MarkIcon';
+import { MarkIcon } from '#/web/progress/MarkIcon';
 import { ProgressWarning } from '#/web/progress/ProgressWarning';
 import { Link } from '#/web/router';
 import { Logo } from '#/web/ui';
@@ -11,7 +11,8 @@ import styles from './SlimFrame.module.css';
 /** A link to this page or one of its neighbours. */
 export interface Dot {
   readonly to: string;
-  readonly name: string;
+  /** Says its mark too. */
+  readonly label: string;
   readonly mark: Mark;
   readonly isCurrent: boolean;
 }
@@ -38,14 +39,9 @@ export function SlimFrame({ label, title, dots = [], links, children }: Props) {
           {title}
         </div>
         <ol className={styles.dots}>
-          {dots.map(({ to, name, mark, isCurrent }) => (
+          {dots.map(({ to, label, mark, isCurrent }) => (
             <li key={to}>
-              <Link
-                to={to}
-                title={formatMarkedName(name, mark)}
-                aria-label={formatMarkedName(name, mark)}
-                aria-current={isCurrent ? 'page' : undefined}
-              >
+              <Link to={to} title={label} aria-label={label} aria-current={isCurrent ? 'page' : undefined}>
                 <MarkIcon mark={mark} />
               </Link>
             </li>

@@ -1,6 +1,6 @@
 /** Names what the learner has just done, beside a picture of it. */
 
-import { type ReactNode, useMemo } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import { parseTry } from '#/course/puzzles/live';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import { getLiveStill } from '#/course/puzzles/solution-stills';
@@ -17,12 +17,14 @@ import { StoryPanel } from './StoryPanel';
 
 interface IdeaScreenProps {
   idea: Idea;
-  /** The puzzle of its picture. */
-  loaded: LoadedPuzzle<LivePuzzle>;
+  /** The puzzles of its pictures, by id. */
+  stills: Readonly<Record<string, LoadedPuzzle<LivePuzzle>>>;
   next: ReactNode;
 }
 
-export function IdeaScreen({ idea, loaded: { puzzle, module, solution }, next }: IdeaScreenProps) {
+export function IdeaScreen({ idea, stills, next }: IdeaScreenProps) {
+  const [shownId, setShownId] = useState(idea.still);
+  const { puzzle, module, solution } = stills[shownId] as LoadedPuzzle<LivePuzzle>;
   const { best } = usePuzzleProgress(puzzle.id);
   const { player, outcome } = useMemo(() => {
     const moves = (best && parseTry(puzzle, module, best)) ?? parseTry(puzzle, module, solution.moves);
@@ -37,13 +39,26 @@ export function IdeaScreen({ idea, loaded: { puzzle, module, solution }, next }:
         </p>
       ))}
       {idea.terms && (
-        <dl>
-          {idea.terms.map(([term, meaning]) => (
-            <div key={term}>
-              <dt>{term}.</dt> <dd>{attachUnits(meaning)}</dd>
-            </div>
-          ))}
-        </dl>
+        <ul>
+          {idea.terms.map(([term, meaning, still]) => {
+            const words = (
+              <>
+                <b>{term}.</b> {attachUnits(meaning)}
+              </>
+            );
+            return (
+              <li key={term}>
+                {still ? (
+                  <button type="button" aria-pressed={still === shownId} onClick={() => setShownId(still)}>
+                    {words}
+                  </button>
+                ) : (
+                  <p>{words}</p>
+                )}
+              </li>
+            );
+          })}
+        </ul>
       )}
     </div>
   );
@@ -53,7 +68,7 @@ export function IdeaScreen({ idea, loaded: { puzzle, module, solution }, next }:
       isWordy
       headline={{ text: outcome.text }}
       stage={
-        <PlayerProvider value={player}>
+        <PlayerProvider key={shownId} value={player}>
           <RunStage hasEnded reaction={outcome.reaction} />
         </PlayerProvider>
       }

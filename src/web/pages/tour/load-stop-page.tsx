@@ -8,8 +8,8 @@ import { NextButton } from '#/web/pages/puzzles/NextButton';
 import type { Dot } from '#/web/pages/puzzles/SlimFrame';
 import type { Progress } from '#/web/progress';
 import { PageTitle } from '#/web/router/PageTitle';
-import { type Screen, type Stop, stops } from '../../../../lessons/tour';
-import { getListedPuzzle, getTaskMark, listTasks } from './tour-marks';
+import { type Idea, type Screen, type Stop, stops } from '../../../../lessons/tour';
+import { getListedPuzzle, isTaskDone, listTasks } from './tour-marks';
 import { findNextId, findStep, pageIds, type Step, steps } from './tour-order';
 import { getTourPath, MAP_ID, SUMMARY_ID, savePlace } from './tour-progress';
 
@@ -34,6 +34,11 @@ async function loadTourPuzzle<Loaded extends LoadedPuzzle>(id: string, kind?: Pu
     throw new Error(`lessons/tour.ts needs '${id}' to be a ${kind} puzzle.`);
   return loaded as Loaded;
 }
+
+const listStillIds = ({ still, terms = [] }: Idea): string[] => [
+  still,
+  ...terms.flatMap(([, , id]) => id ?? []),
+];
 
 async function loadScreen(stop: Stop, screen: Screen, next: ReactNode): Promise<ReactElement> {
   switch (screen.kind) {
@@ -61,11 +66,12 @@ async function loadScreen(stop: Stop, screen: Screen, next: ReactNode): Promise<
       return <IncidentPanel loaded={loaded} next={next} renderTitle={renderTitle} />;
     }
     case 'idea': {
-      const [{ IdeaScreen }, loaded] = await Promise.all([
+      const [{ IdeaScreen }, ...loaded] = await Promise.all([
         import('./IdeaScreen'),
-        loadTourPuzzle<LoadedPuzzle<LivePuzzle>>(screen.still, 'live'),
+        ...listStillIds(screen).map((id) => loadTourPuzzle<LoadedPuzzle<LivePuzzle>>(id, 'live')),
       ]);
-      return <IdeaScreen idea={screen} loaded={loaded} next={next} />;
+      const stills = Object.fromEntries(loaded.map((one) => [one.puzzle.id, one]));
+      return <IdeaScreen idea={screen} stills={stills} next={next} />;
     }
     case 'round': {
       const [{ RoundScreen, createTourSafeguard }, loaded] = await Promise.all([
@@ -112,7 +118,7 @@ async function cacheTour(): Promise<void> {
   const slugs = steps.flatMap(({ stop, screen }) => {
     if (screen?.kind === 'incident')
       return incidents.filter(({ id }) => id === screen.id).map(({ fallacy }) => fallacies[fallacy].lesson);
-    if (screen?.kind === 'idea') return getListedPuzzle(screen.still).lesson;
+    if (screen?.kind === 'idea') return listStillIds(screen).map((id) => getListedPuzzle(id).lesson);
     return screen && 'puzzle' in screen ? getListedPuzzle(screen.puzzle).lesson : stop.lesson;
   });
   for (const slug of new Set(slugs)) cacheLesson(slug);
@@ -125,12 +131,15 @@ function describeStep({ stop, screen }: Step) {
     place: `${number}/${stops.length} ${stop.name}`,
     skipId: screen && screen.kind !== 'idea' ? findNextId(screen.id) : undefined,
     listDots: (progress: Progress) =>
-      listTasks(stop).map((task, i) => ({
-        to: getTourPath(task.id),
-        name: `Task ${i + 1}`,
-        mark: getTaskMark(progress, stop, task),
-        isCurrent: task === screen,
-      })),
+      listTasks(stop).map((task, i): Dot => {
+        const isDone = isTaskDone(progress, stop, task);
+        return {
+          to: getTourPath(task.id),
+          label: `Task ${i + 1}${isDone ? ', done' : ''}`,
+          mark: isDone ? 'unaided' : 'open',
+          isCurrent: task === screen,
+        };
+      }),
   };
 }
 

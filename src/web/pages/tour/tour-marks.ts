@@ -3,7 +3,7 @@
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import { getRoundKey } from '#/course/puzzles/sandbox-keys';
 import { getIncidentMark } from '#/web/pages/incidents/incident-answers';
-import { getPuzzleMark, type Mark, type Progress } from '#/web/progress';
+import { getPuzzleMark, type Progress } from '#/web/progress';
 import type { Screen, Stop } from '../../../../lessons/tour';
 import { getScreenKey, isWon } from './tour-progress';
 
@@ -19,23 +19,23 @@ type Task = Exclude<Screen, { kind: 'idea' }>;
 /** Lists the screens in which the learner does something. */
 export const listTasks = ({ screens }: Stop): Task[] => screens.filter((screen) => screen.kind !== 'idea');
 
-export function getTaskMark(progress: Progress, stop: Stop, task: Task): Mark {
-  const toMark = (key: string) => (isWon(progress, key) ? 'unaided' : 'open');
+/** Unlike a lesson, the tour doesn't tell a win with help from one without. */
+export function isTaskDone(progress: Progress, stop: Stop, task: Task): boolean {
   switch (task.kind) {
     case 'puzzle':
-      return getPuzzleMark(progress, getListedPuzzle(task.puzzle));
+      return getPuzzleMark(progress, getListedPuzzle(task.puzzle)) !== 'open';
     case 'incident':
-      return getIncidentMark(progress, task.id);
+      return getIncidentMark(progress, task.id) !== 'open';
     case 'round': {
       const opening = puzzles.find(({ lesson, kind }) => lesson === stop.lesson && kind === 'live');
-      return toMark(getRoundKey({ replays: opening?.id ?? '' }, { id: task.safeguard }));
+      return isWon(progress, getRoundKey({ replays: opening?.id ?? '' }, { id: task.safeguard }));
     }
     case 'shop':
     case 'bank':
-      return toMark(getScreenKey(task.id));
+      return isWon(progress, getScreenKey(task.id));
   }
 }
 
 /** False if one of its tasks was skipped. */
 export const isStopDone = (progress: Progress, stop: Stop): boolean =>
-  listTasks(stop).every((task) => getTaskMark(progress, stop, task) !== 'open');
+  listTasks(stop).every((task) => isTaskDone(progress, stop, task));

@@ -81,7 +81,7 @@ describe('a round', () => {
     expect(plays['round majority']?.best).toBeNull();
     expect(page.container.textContent).not.toContain('Next round');
     press('Skip');
-    expect(readBand()).toEqual(['Protected', 'Kept: At most $100 is paid', 'Failed: Cost: Bob got an error']);
+    expect(readBand()).toEqual(['Protected', 'Kept: At most $100 is paid', 'Failed: But: Bob got an error']);
     expect(read('feedback')).toContain('B got no second approval');
     expect(plays['round majority']?.best).toEqual(['cut A B', 'cut C B']);
     press('Next round');
@@ -118,7 +118,7 @@ describe('a round', () => {
   });
 
   test.each([
-    [['cut B C', 'cut A B'], 'This is your own attack'],
+    [['cut B C', 'cut A B'], 'Earlier, you won'],
     // With the majority rule, B would ask C, and the round wouldn't show the rule's price.
     [['cut A B'], 'see if this attack'],
   ])('after the win %j, says “%s”', (winningMoves, prompt) => {
@@ -188,11 +188,7 @@ describe('free play', () => {
     open({ goalId });
     expect(readBand()).toEqual(['Free play', 'At most $100 is paid?', 'Both get a yes or no?']);
     press('Skip');
-    expect(readBand()).toEqual([
-      'Not broken',
-      'Kept: At most $100 is paid',
-      'Failed: Cost: Bob got an error',
-    ]);
+    expect(readBand()).toEqual(['Not broken', 'Kept: At most $100 is paid', 'Failed: But: Bob got an error']);
     flip();
     expect(readBand()).toEqual([
       'You broke it',
