@@ -4,11 +4,12 @@ import { expect, test } from 'vitest';
 import { findCurrent } from '#/course/grading/successors';
 import { loadSearch } from '#/web/pages/course/search-lessons';
 import { matchRoute } from '#/web/router';
+import { MOVED_PATHS } from '#/web/router/route';
 import { loadPage } from '../load-page';
 import { listPaths } from '../prerender';
 
-/** The home page, embeds, and pages that only a link with a fragment or from an old release leads to. */
-const UNLISTED = /^$|^(embed|picture|assignment|exercises|chaos|design)\//;
+/** The home page, embeds, later screens of a sequence, and pages that only a link with a fragment or from an old release leads to. */
+const UNLISTED = /^$|^(embed|picture|assignment|exercises|chaos|design)\/|^(tour|incidents)\/./;
 
 /** Reads the titles of lessons and puzzles from their lists, because loading them all takes minutes. */
 async function describePage(path: string) {
@@ -23,7 +24,7 @@ async function describePage(path: string) {
 test('the search finds every page by its title', async () => {
   const search = await loadSearch();
   const pages = await Promise.all(
-    (await listPaths()).filter((path) => !UNLISTED.test(path)).map(describePage),
+    (await listPaths()).filter((path) => !UNLISTED.test(path) && !MOVED_PATHS.has(path)).map(describePage),
   );
   const missing = pages.filter(
     ({ path, title = '' }) => !search(title).matches.some((match) => match.path.split('#')[0] === `/${path}`),
