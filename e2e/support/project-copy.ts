@@ -7,7 +7,7 @@ import { test as base } from './fixtures';
 
 const projectRoot = fileURLToPath(new URL('../../', import.meta.url));
 const COPIED_PATHS =
-  'src public lessons/neither index.html package.json package-lock.json tsconfig.json vite.config.ts';
+  'src public lessons/neither lessons/incidents.ts lessons/tour.ts index.html package.json package-lock.json tsconfig.json vite.config.ts';
 
 /** Writes a course of one part. */
 export function writeCourse(root: string, slugs: readonly string[]): void {
