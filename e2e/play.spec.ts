@@ -43,11 +43,10 @@ async function expectNoScrolling(page: Page, state: string): Promise<void> {
 async function solve(page: Page, id: string): Promise<void> {
   const solved = getPuzzle(id);
   await expect(heading(page)).toHaveText(solved.puzzle.title);
-  await solvePuzzle(getByPart(page, 'panel'), solved, pointerDriver(page), (state) =>
-    expectNoScrolling(page, state),
-  );
-  // A board of cards may scroll on a phone.
-  if (solved.puzzle.kind === 'brief') return;
+  const frame = getByPart(page, 'panel');
+  // A board of cards may scroll.
+  if (solved.puzzle.kind === 'brief') return solvePuzzle(frame, solved);
+  await solvePuzzle(frame, solved, pointerDriver(page), (state) => expectNoScrolling(page, state));
   await expect(getByPart(page, 'next')).toBeVisible();
   await expect(getByPart(page, 'headline')).toBeInViewport();
 }
