@@ -27,7 +27,7 @@ export default defineTimeline({
     { from: { type: 'persisted', node: 'book' }, until: [], ...oakStreet },
     { from: { type: 'delivered', kind: 'address', contains: 'old' }, until: crashes, ...elmStreet },
     { from: { type: 'delivered', kind: 'address', contains: 'new' }, until: crashes, ...oakStreet },
-    ...lacksAddress.map((from) => ({ from, until: crashes, label: 'no address', tone: 'plain' }) as const),
+    ...lacksAddress.map((from) => ({ from, until: crashes, label: 'asks first', tone: 'plain' }) as const),
     { from: { type: 'persisted', key: 'moved at' }, ...hairdresser },
     {
       from: { type: 'timer set', name: 'close' },

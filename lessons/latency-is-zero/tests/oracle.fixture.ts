@@ -23,9 +23,11 @@ const oracle: SceneOracle = (run) => {
     mark.type === 'text' && mark.align === 'start' && !mark.node ? mark.text : [],
   );
   const hasBars = !run.getTexts('phone').includes('Her waits (a dot is an answer)');
-  const widths = marks.flatMap((mark) => (mark.type === 'token' ? (mark.width ?? []) : []));
+  const widths = marks.flatMap((mark) =>
+    mark.type === 'token' && mark.look === 'solid' ? (mark.width ?? []) : [],
+  );
   const isToScale = (width: number, i: number) =>
-    Math.abs(width - 180 * Math.min(1, parseMs(bars[i]) / 2_500)) <= 2;
+    Math.abs(width - 240 * Math.min(1, parseMs(bars[i]) / 2_500)) <= 2;
   const shown = marks.filter((mark) => mark.type === 'glyph' && mark.count === 1).length;
   const reasons: Reasons = {
     'Nora’s phone crashed before it had the menu.': hasCrashed('phone') && !end,

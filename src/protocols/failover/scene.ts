@@ -20,7 +20,9 @@ const MAX_FULL_NAMES = 5;
 /** With more orders than this, cells and messages have no text. */
 const MAX_NAMED_ORDERS = 10;
 const [WIDTH, HEIGHT] = [416, 260];
-const ROW_WIDTH = 190;
+const ROW_WIDTH = 170;
+/** Moves each row outwards from its node, so that two rows don't read as one. */
+const ROW_SHIFT = 34;
 
 const PROGRESS_KEYS = ['orders placed', 'receipts', 'membership'];
 
@@ -39,18 +41,14 @@ const getHarm = ({ history, mark }: SceneRun, id: number) =>
 const getSide = ({ at }: SceneRun, node: string, dy: number, distance = 59) =>
   at(node, at(node)[0] < WIDTH / 2 ? -distance : distance, dy);
 
-/** Draws a row of orders between a node and the top or bottom of the stage. */
+/** Draws a row of orders between a node and the top or bottom of the stage. Only an order at risk stands out. */
 function drawRow(
   run: SceneRun,
   node: string,
   cells: readonly (Token & { id: number; alt: string })[],
 ): Mark[] {
   const count = getOrderCount(getRunParams<FailoverParams>(run.view));
-  const [x, y] = run.at(
-    node,
-    run.at(node)[0] < WIDTH / 2 ? -18 : 18,
-    run.at(node)[1] < HEIGHT / 2 ? -46 : 46,
-  );
+  const [x, y] = getSide(run, node, run.at(node)[1] < HEIGHT / 2 ? -46 : 46, ROW_SHIFT);
   const width = ROW_WIDTH / count;
   return [
     { type: 'token', node, at: [x, y], width: ROW_WIDTH, height: 25, look: 'tint' },
@@ -62,7 +60,9 @@ function drawRow(
         at: [x - ROW_WIDTH / 2 + width * (i + 0.5), y],
         width: width - 1,
         height: 24,
-        size: 15,
+        size: 14,
+        look:
+          count <= MAX_NAMED_ORDERS && (style.tone === 'stored' || style.tone === 'ok') ? 'tint' : 'solid',
         ...style,
         ...(count <= MAX_NAMED_ORDERS && {
           text: count <= MAX_FULL_NAMES ? getCustomer(id) : getCustomer(id).charAt(0),
@@ -75,7 +75,7 @@ function drawRow(
 
 /** Titles A's log with what is special about it. */
 function drawLogTitle(run: SceneRun): Mark {
-  const label = { type: 'text', at: run.at('A', 0, -68), size: 15 } as const;
+  const label = { type: 'text', at: getSide(run, 'A', -68, ROW_SHIFT), size: 15 } as const;
   const lost = run.history.requests.filter((order) => order.outcome === 'ok' && run.mark(order, false));
   if (lost.length > 0)
     return { ...label, text: `${lost.length} saved, then lost`, tone: run.mark(lost, undefined) };
@@ -111,7 +111,6 @@ function drawDatabase(run: SceneRun, database: NodeView): Mark[] {
       getLog(database).map(({ id }, i) => ({
         id,
         alt: `${node} #${i + 1}: ${getCustomer(id)}`,
-        look: 'solid',
         tone: getHarm(run, id) ?? (node === 'A' && hasOneCopy(run, id) ? 'waiting' : 'stored'),
       })),
     ),
@@ -150,14 +149,20 @@ function drawShop(run: SceneRun, shop: NodeView): Mark[] {
         tone: 'waiting',
       }),
     ),
-    { type: 'text', node, at: run.at(node, 0, -68), text: 'Heard “saved”', size: 15, isLight: true },
+    {
+      type: 'text',
+      node,
+      at: getSide(run, node, -68, ROW_SHIFT),
+      text: 'Heard “saved”',
+      size: 15,
+      isLight: true,
+    },
     ...drawRow(
       run,
       node,
       receipts.map(({ id, number }) => ({
         id,
         alt: `receipt #${number}: ${getCustomer(id)}`,
-        look: 'solid',
         tone: getHarm(run, id) ?? 'ok',
       })),
     ),

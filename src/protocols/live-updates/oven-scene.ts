@@ -11,6 +11,8 @@ import type { UpdateMessages } from './types';
 const WATCHED_FIRST_US = 9_000_000;
 
 const DOTS_PER_ROW = 12;
+/** Of the bar that shows what the camera sends, inside what the link can carry. */
+const GAUGE_WIDTH = 150;
 
 /** By a picture's caption. The picture of an empty oven has none. */
 const PIZZAS: Readonly<Record<string, GlyphName>> = {
@@ -96,13 +98,17 @@ function drawLink({ view }: SceneRun, { picture, bandwidth, missing }: OvenFacts
   const rates = { type: 'text', align: 'start', size: 15, isLight: true } as const;
   const excess = sent > carried ? ({ tone: 'waiting', isLight: false } as const) : {};
   const counts = { type: 'text', size: 15, tone: 'waiting' } as const;
+  const bar = { type: 'token', at: [6, 31], align: 'start' } as const;
+  const getWidth = (rate: number) => Math.max(2, (GAUGE_WIDTH * rate) / Math.max(1, sent, carried));
   return [
-    { ...rates, at: [6, 14], text: `camera sends ${sent} kB/s`, ...excess },
-    { ...rates, at: [6, 34], text: `link can carry ${carried} kB/s` },
-    { ...counts, at: [180, 62], text: backlog > 0 ? `${backlog} pictures behind` : '' },
+    { ...bar, width: getWidth(carried), height: 16 },
+    { ...bar, width: getWidth(sent), height: 9, look: 'solid', tone: sent > carried ? 'waiting' : 'stored' },
+    { ...rates, at: [6, 12], text: `camera sends ${sent} kB/s`, ...excess },
+    { ...rates, at: [6, 50], text: `link can carry ${carried} kB/s` },
+    { ...counts, at: [180, 67], text: backlog > 0 ? `${backlog} pictures behind` : '' },
     {
       type: 'dots',
-      at: [114, 77],
+      at: [114, 82],
       items: Array.from({ length: Math.min(backlog, 2 * DOTS_PER_ROW) }, () => ({
         tone: 'waiting',
         look: 'solid',

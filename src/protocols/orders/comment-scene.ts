@@ -13,30 +13,22 @@ import type { LedgerEntry, OrdersDisk } from './types';
 const MAX_COMMENTS = 3;
 const LABEL_TONES = { sending: 'waiting', sent: 'ok', 'not sent': 'failed', refused: 'failed' } as const;
 
-/** Returns the centre of a row on a node's screen. Row 0 is the title. */
-const onScreen = (node: string, row: number): Point => [node === 'phone' ? 76 : 344, 105 + 25 * row];
+const PLACES = { phone: [76, 119], server: [344, 119] } as const;
+type Screen = keyof typeof PLACES;
 
-function drawScreen(node: string, title: string, comments: readonly Token[]): Mark[] {
-  const rows = comments.length > 0 ? comments.slice(0, MAX_COMMENTS) : [{ look: 'ghost' } as const];
-  return [
-    { type: 'token', at: onScreen(node, 1.56), width: 146, height: 104 },
-    { type: 'text', at: onScreen(node, 0), text: title, isLight: true },
-    ...rows.map(
-      (row, i): Mark => ({
-        type: 'token',
-        at: onScreen(node, i + 1),
-        width: 136,
-        height: 23,
-        size: 16,
-        ...row,
-      }),
-    ),
-  ];
-}
+/** Returns the centre of a row on a node's screen. Row 1 is the first under the photo. */
+const onScreen = (node: Screen, row: number): Point => [PLACES[node][0], 105 + 25 * row];
+
+const drawScreen = (node: Screen, title: string, comments: readonly Token[]): Mark[] => [
+  { type: 'text', at: onScreen(node, -1.9), text: title },
+  { type: 'glyph', at: onScreen(node, -0.52), glyph: 'photo', size: 58 },
+  ...comments
+    .slice(0, MAX_COMMENTS)
+    .map((row, i): Mark => ({ type: 'token', at: onScreen(node, i + 1), width: 132, height: 23, ...row })),
+];
 
 function drawPhone(run: SceneRun, node: NodeView, comment: Comment | undefined): Mark[] {
-  const { at, mark } = run;
-  const timer = node.timers.at(-1);
+  const { mark } = run;
   const rows: Token[] = comment
     ? [
         {
@@ -46,10 +38,7 @@ function drawPhone(run: SceneRun, node: NodeView, comment: Comment | undefined):
         },
       ]
     : [];
-  const marks: Mark[] = [
-    { type: 'text', at: at('phone'), text: 'Phone', size: 16 },
-    ...drawScreen('phone', 'you see', rows),
-  ];
+  const marks = drawScreen('phone', 'Your phone', rows);
   const order = Object.values(getNodeState<AppState>(node)?.orders ?? {}).at(-1);
   if (order && order.attempts > 1 && !comment?.falseStatus) {
     const text = `try ${order.attempts}, same key`;
@@ -63,9 +52,10 @@ function drawPhone(run: SceneRun, node: NodeView, comment: Comment | undefined):
     const tone = isFalse ? mark(request, LABEL_TONES[label]) : trueTone;
     marks.push({
       type: 'token',
-      at: onScreen('phone', 2.1),
+      at: onScreen('phone', 2.08),
       text: label,
-      size: 18,
+      glyph: node.timers.length > 0 && label === 'sending' ? 'hourglass' : undefined,
+      size: 16,
       height: 26,
       look: 'solid',
       tone,
@@ -81,8 +71,6 @@ function drawPhone(run: SceneRun, node: NodeView, comment: Comment | undefined):
       });
     }
   }
-  if (timer)
-    marks.push({ type: 'timer', node: 'phone', dueAt: timer.dueAt, fullUs: timer.dueAt - timer.setAt });
   return marks.map((own) => ({ ...own, node: 'phone' }));
 }
 
@@ -97,15 +85,18 @@ function drawServer(run: SceneRun, node: NodeView, hasLabel: boolean): Mark[] {
       tone: i > 0 || !hasLabel ? mark(entry, 'stored') : 'stored',
     }),
   );
-  const title = entries.length > MAX_COMMENTS ? `friends see ${entries.length}` : 'friends see';
+  const title = entries.length > MAX_COMMENTS ? `Server: ${entries.length} copies` : 'Server';
   const isClosed = getNodeDisk<OrdersDisk>(node)['moved at'] !== undefined;
   const repeatRule = params.deduplication === 'never' ? '' : 'detects repeats';
   const rule = isClosed ? 'comments closed' : repeatRule;
   const marks: Mark[] = [
-    { type: 'text', at: at('server'), text: 'Server', size: 16 },
-    { type: 'text', at: at('server', 32, -40), align: 'end', text: rule, size: 16, isLight: true },
+    { type: 'text', at: at('server', -79, 66), align: 'end', text: rule, size: 14, isLight: true },
     ...drawScreen('server', title, rows),
   ];
+  if (rows.length < MAX_COMMENTS) {
+    const text = rows.length > 0 ? 'friends see this' : 'no comments';
+    marks.push({ type: 'text', at: onScreen('server', rows.length + 1.1), text, isLight: true });
+  }
   return marks.map((own) => ({ ...own, node: 'server' }));
 }
 
@@ -113,8 +104,8 @@ export const commentScene: Scene = {
   size: [420, 198],
   maxBend: 24,
   place: () => ({
-    phone: { at: [42, 50], shape: 'circle', size: [60, 60] },
-    server: { at: [384, 50], shape: 'circle', size: [60, 60] },
+    phone: { at: PLACES.phone, shape: 'box', size: [148, 154] },
+    server: { at: PLACES.server, shape: 'box', size: [148, 154] },
   }),
 
   draw(run) {
@@ -122,8 +113,8 @@ export const commentScene: Scene = {
     const comment = measureComments(run.history).all.findLast(({ isForgotten }) => !isForgotten);
     const mood = getNodeDisk<OrdersDisk>(server).ledger?.length ? 'pleased' : 'calm';
     const nora: Mark[] = [
-      { type: 'person', at: [246, 174], name: 'Nora', mood, size: 46 },
-      { type: 'text', at: [220, 187], text: 'Nora', size: 16, align: 'end', isLight: true, alt: '' },
+      { type: 'person', at: [304, 21], name: 'Nora', mood, size: 42 },
+      { type: 'text', at: [330, 28], text: 'Nora', size: 16, align: 'start', isLight: true, alt: '' },
     ];
     return [...drawPhone(run, phone, comment), ...drawServer(run, server, comment !== undefined), ...nora];
   },

@@ -10,9 +10,6 @@ import { getRequests, isConfirmed, measureOrders } from './order-outcomes';
 import { createMarks, getCustomerMood } from './scenes/order-marks';
 import type { LedgerEntry, OrdersDisk, OrdersMessages } from './types';
 
-/** The middle between the service's charges and its keys. */
-const DATA_X = 256;
-
 function drawPhone(run: SceneRun, node: NodeView): Mark[] {
   const { at, mark, history } = run;
   const { text, person, token } = createMarks(run, 'phone');
@@ -31,11 +28,11 @@ function drawPhone(run: SceneRun, node: NodeView): Mark[] {
   const marks = [
     person([0, -9], 'Nora', mood, 52),
     text([0, 25], 'Nora', { size: 15 }),
-    text([4, 72], status, { size: 17, tone }),
+    text([0, 64], status, { size: 17, tone }),
   ];
   if (order)
-    marks.push(text([4, 95], `key ${order.orderNumber}, try ${order.attempts}`, { size: 15, isLight: true }));
-  if (seesOvercharge) marks.push(drawStatement(`$${paid}`, at('phone', 16, 128)));
+    marks.push(text([0, 86], `key ${order.orderNumber}, try ${order.attempts}`, { size: 15, isLight: true }));
+  if (seesOvercharge) marks.push(drawStatement(`$${paid}`, at('phone', 16, -62)));
   if (timer && history.requests.some(({ f }) => f === 'pay again' || f === 'resend'))
     marks.push(
       token([-42, -66], 'Error? I’ll press Pay again', { align: 'start', size: 15, tail: at('phone') }),
@@ -81,16 +78,20 @@ function drawService(run: SceneRun, node: NodeView): Mark[] {
   const keyText = formatKeys(keys);
   const tone = mark([...charges, ...getRequests(confirmedUnfulfilled)], paid > 0 ? 'stored' : 'plain');
   // The two writes stand in the order in which the service makes them.
-  const dx = params.deduplication === 'before the work' ? -58 : 58;
+  const [chargesY, keysY] = params.deduplication === 'before the work' ? [22, -44] : [-40, 42];
   const decision = getDecision(run);
+  // Each of the service's timers is a request that has passed the check of its key.
+  const jobs = node.timers.length;
+  const isFirstCharge = jobs > 0 && charges.length === 0;
+  // What is on disk belongs to no node, so that it doesn't fade in a crash.
   const marks: Mark[] = [
-    { type: 'text', node: 'till', at: at('till'), text: 'Payments', size: 16 },
-    ...drawCharges(run, charges, [DATA_X - dx, 160], 59),
-    { type: 'text', at: [DATA_X - dx, 198], text: `$${paid} charged`, size: 16, tone },
+    { type: 'text', node: 'till', at: at('till', 0, -76), text: 'Payments', size: 16 },
+    ...(isFirstCharge ? [] : drawCharges(run, charges, at('till', 0, chargesY), 59)),
+    { type: 'text', at: at('till', 0, chargesY + 36), text: `$${paid} charged`, size: 16, tone },
     ...(keys.length === 2 ? [-23, 23] : [0]).map(
       (offset, _, places): Mark => ({
         type: 'glyph',
-        at: [DATA_X + dx + offset, 160],
+        at: at('till', offset, keysY),
         glyph: 'key',
         size: 42,
         count: keys.length / places.length,
@@ -98,33 +99,31 @@ function drawService(run: SceneRun, node: NodeView): Mark[] {
     ),
     {
       type: 'text',
-      at: [DATA_X + dx, 198],
+      at: at('till', 0, keysY + 28),
       text: `${keyText} saved`,
       size: 16,
       tone: keys.length > 0 ? 'stored' : 'plain',
     },
   ];
-  // Each of the service's timers is a request that has passed the check of its key.
-  const jobs =
-    node.timers.length > 2 ? [`${node.timers.length} charges running`] : node.timers.map(() => 'charging…');
-  jobs.forEach((text, i) => {
-    marks.push({
-      type: 'token',
-      node: 'till',
-      at: [DATA_X + 112 * (i - (jobs.length - 1) / 2), 226],
-      text,
-      tone: 'stored',
-      look: 'solid',
-      size: 15,
-      height: 22,
-    });
-  });
-  if (node.timers.length > 0) marks.push({ type: 'body', node: 'till', tone: 'stored' });
+  if (jobs > 0)
+    marks.push(
+      { type: 'body', node: 'till', tone: 'stored' },
+      {
+        type: 'token',
+        node: 'till',
+        at: at('till', 0, chargesY + (isFirstCharge ? 0 : 57)),
+        text: jobs > 1 ? `charging… ×${jobs}` : 'charging…',
+        tone: 'stored',
+        look: 'solid',
+        size: 15,
+        height: 22,
+      },
+    );
   if (decision)
     marks.push({
       type: 'token',
       node: 'till',
-      at: at('till', 44, -52),
+      at: at('till', 70, -121),
       align: 'end',
       size: 15,
       tail: at('till'),
@@ -156,8 +155,8 @@ export const paymentScene: Scene = {
   size: [380, 242],
   maxBend: 20,
   place: () => ({
-    phone: { at: [50, 82], shape: 'circle', size: [80, 80] },
-    till: { at: [332, 82], shape: 'box', size: [90, 56] },
+    phone: { at: [50, 141], shape: 'circle', size: [80, 80] },
+    till: { at: [306, 141], shape: 'box', size: [144, 192] },
   }),
 
   draw(run) {

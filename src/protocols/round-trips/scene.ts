@@ -27,8 +27,10 @@ const SHORT_WATCHED_US = 100_000;
 const WIRE_Y = 98;
 const PLACES_Y = 159;
 
-/** Even in London, the wire has room for a message. */
-const getPhoneX = (km: number) => Math.round(192 + 0.0094 * Math.min(km, 20_000));
+const MIDDLE_X = 210;
+
+/** From the middle to either end. Even in London, the wire has room for a message. */
+const getHalfSpan = (km: number) => Math.round(76 + 0.0047 * Math.min(km, 20_000));
 
 const getDishGlyph = (dish: number) => ['dish', 'pizza', 'sushi', 'taco'][dish % 4] as GlyphName;
 
@@ -87,15 +89,17 @@ function drawBars(
 ): Mark[] {
   // A wait that never ends has no length to split.
   if (hasEnded && outcome !== 'ok') return [];
-  const [left, fullWidth] = [104, 180];
+  const [left, fullWidth] = [104, 240];
   const drawBar = (row: number, label: string, barMs: number, tone: SceneTone): Mark[] => {
-    const y = 194 + 26 * row;
+    const y = 205 + 22 * row;
     const width = Math.max(2, (fullWidth * Math.min(barMs, FULL_BAR_MS)) / FULL_BAR_MS);
     const text = barMs > FULL_BAR_MS ? 'off the scale' : undefined;
+    const bar = { type: 'token', at: [left, y], align: 'start', height: 17, size: 14 } as const;
     return [
       { type: 'text', at: [left - 10, y], text: label, align: 'end', size: 15, isLight: true },
-      { type: 'token', at: [left, y], align: 'start', width, height: 20, look: 'solid', tone, text },
-      { type: 'text', at: [left + width + 8, y], text: formatLoadTime(barMs), align: 'start', tone },
+      { ...bar, width: fullWidth, look: 'tint' },
+      { ...bar, width, look: 'solid', tone, text },
+      { type: 'text', at: [left + fullWidth + 8, y], text: formatLoadTime(barMs), align: 'start', tone },
     ];
   };
   return [
@@ -152,21 +156,30 @@ function drawWaits({ waitsMs, outcome }: MenuFacts): Mark[] {
   }));
 }
 
-/** Names both ends of the wire. */
-function drawPlaces({ km }: MenuFacts): Mark[] {
-  const x = Math.min(340, getPhoneX(km));
-  return [
-    { type: 'text', node: 'server', at: [40, PLACES_Y], text: 'London' },
-    { type: 'text', node: 'phone', at: [x, PLACES_Y], text: `Nora ${describeLocation(km)}` },
-  ];
-}
+const formatLatency = ({ oneWayMs }: MenuFacts) => `${formatLoadTime(oneWayMs)} each way`;
 
 function drawOneVisit(run: SceneRun, facts: MenuFacts): Mark[] {
-  const text = run.hasEnded && facts.outcome !== 'ok' ? 'Menu incomplete' : `Nora’s wait: ${facts.wait}`;
+  const wait = run.hasEnded && facts.outcome !== 'ok' ? 'Menu incomplete' : `Her wait: ${facts.wait}`;
+  // The captions stay on the stage, however far apart the two ends are.
+  const dx = Math.min(135, getHalfSpan(facts.km));
+  const [serverX] = run.at('server');
   return [
-    { type: 'text', node: 'phone', at: [4, 12], text, align: 'start' },
-    ...drawPlaces(facts),
+    { type: 'text', node: 'server', at: [serverX, PLACES_Y], text: 'London' },
+    {
+      type: 'text',
+      node: 'phone',
+      at: [MIDDLE_X + dx, PLACES_Y],
+      text: `Nora ${describeLocation(facts.km)}`,
+    },
+    { type: 'text', node: 'phone', at: [MIDDLE_X + dx, PLACES_Y + 19], text: wait },
     ...drawBars(run, facts),
+    {
+      type: 'text',
+      at: [Math.max(62, serverX), PLACES_Y + 19],
+      text: formatLatency(facts),
+      size: 15,
+      isLight: true,
+    },
   ];
 }
 
@@ -181,27 +194,29 @@ const drawVisits = (run: SceneRun, facts: MenuFacts): Mark[] => [
   { type: 'text', node: 'phone', at: [10, PLACES_Y], text: 'Her waits (a dot is an answer)', align: 'start' },
   ...drawWaits(facts),
   ...drawAnswers(run),
+  { type: 'text', at: [4, 32], text: formatLatency(facts), align: 'start', size: 15, isLight: true },
 ];
 
 export const menuScene: Scene = {
   size: [420, 238],
   maxBend: 18,
-  place: (_pick, _nodes, view) => ({
-    phone: { at: [getPhoneX(getDistanceKm(view)), WIRE_Y], shape: 'box', size: [74, 96] },
-    server: { at: [40, WIRE_Y], shape: 'box', size: [74, 80] },
-  }),
+  place(_pick, _nodes, view) {
+    const dx = getHalfSpan(getDistanceKm(view));
+    return {
+      phone: { at: [MIDDLE_X + dx, WIRE_Y], shape: 'box', size: [74, 96] },
+      server: { at: [MIDDLE_X - dx, WIRE_Y], shape: 'box', size: [74, 80] },
+    };
+  },
 
   draw(run) {
     const facts = measureMenu(run.history);
     const outcomeTone = facts.outcome === 'ok' && facts.isOnlyRequest ? 'ok' : undefined;
     const tone = facts.ms > SLOW_THRESHOLD_MS ? 'waiting' : outcomeTone;
-    const latency = `${formatLoadTime(facts.oneWayMs)} each way`;
     return [
       ...(tone ? [{ type: 'body', node: 'phone', tone } as const] : []),
       ...drawPhone(run, facts),
       ...drawServer(run, facts),
       ...(facts.isOnlyRequest ? drawOneVisit : drawVisits)(run, facts),
-      { type: 'text', at: [4, 32], text: latency, align: 'start', size: 15, isLight: true },
     ];
   },
 

@@ -42,7 +42,7 @@ function drawSite(run: SceneRun): Mark[] {
       width: 34,
       height: 24,
       at: at(node, (i - 0.5) * 37, 1),
-      ...(vote ? { look: 'solid', tone: vote === 'yes' ? 'ok' : 'plain' } : { look: 'ghost' }),
+      ...(vote ? { look: 'tint', tone: vote === 'yes' ? 'ok' : 'plain' } : { look: 'ghost' }),
       alt: vote ? `the ${item.node} voted ${vote}` : '',
     };
   });
@@ -89,7 +89,7 @@ function drawParticipant(run: SceneRun, item: Item): Mark[] {
       alt: isGone ? `no ${name} left` : '',
     },
     isLocked && { type: 'glyph', node, glyph: 'lock', size: 26, at: at(node, 16, 16) },
-    text !== undefined && { type: 'token', node, at: at(node, 0, 61), text, tone, look: 'tint' },
+    text !== undefined && { type: 'text', node, at: at(node, 0, 58), text, tone },
   ];
   return [...marks.filter((shown) => shown !== false), ...drawTimer(run, node, 'give-up')];
 }
@@ -105,13 +105,13 @@ function describeAnswer(request: RequestRecord): { text: string; tone: SceneTone
 /** Nora is no node: she stands beside the site, with what she has of her trip, and what she lacks. */
 function drawNora(run: SceneRun): Mark[] {
   const { mark } = run;
-  const at: Point = [28, 64];
+  const at: Point = [114, 60];
   const trip = findRequest(run, 'site');
   const answer = trip && describeAnswer(trip);
   const parts = ITEMS.flatMap((item, i): Mark[] => {
     const { status } = getDisk(run, item.node);
     const isBooked = status === 'committed';
-    const slot: Point = [82 + 44 * i, 58];
+    const slot: Point = [24 + 43 * i, 60];
     const glyph = { type: 'glyph', glyph: item.glyph, size: ITEM_SIZE } as const;
     const tone = status === 'prepared' ? undefined : mark(trip, undefined);
     return [
@@ -120,7 +120,7 @@ function drawNora(run: SceneRun): Mark[] {
             { ...glyph, at: slot, count: 0, tone, alt: `Nora has no ${item.name}` },
             {
               type: 'text',
-              at: [slot[0] + 18 * i, slot[1] + 28],
+              at: [slot[0] + (i === 0 ? 10 : -6), slot[1] + (i === 0 ? -28 : 30)],
               text: `no ${item.name}`,
               size: 15,
               tone,
@@ -147,12 +147,13 @@ function drawNora(run: SceneRun): Mark[] {
   const mood = hasHalfATrip ? 'upset' : getMood(trip);
   return [
     { type: 'person', at, name: 'Nora', mood, size: 50 },
+    { type: 'arrow', at: [at[0] + 34, 58], to: run.at('site', -50, 6) },
     { type: 'text', at: [at[0], at[1] + 36], text: 'Nora', size: 16 },
     ...(answer
       ? [
           {
             type: 'token',
-            at: [56, 17],
+            at: [120, 15],
             tail: at,
             text: hasHalfATrip ? 'Half a trip?' : answer.text,
             tone: mark(trip, answer.tone),

@@ -53,8 +53,11 @@ function drawTable(run: SceneRun): Mark[] {
   const rows = getRows(writes);
   const stored = new Set(writes.map(({ customer }) => customer));
   const erased = history.requests.filter(({ id }) => !stored.has(String(id)));
+  const heading = { type: 'text', node, size: 14, isLight: true, alt: '' } as const;
   return [
-    { type: 'text', node, at: at(node, 0, -68), text: 'Database', size: 15 },
+    { type: 'text', node, at: at(node, 0, -91), text: 'Database', size: 15 },
+    { ...heading, at: at(node, -2, -65), text: 'ID', align: 'end' },
+    { ...heading, at: at(node, 40, -65), text: 'order' },
     ...listVisibleRows(writes).flatMap(([id, customer], row): Mark[] => {
       const y = -40 + row * 29;
       const { size } = ROW_STYLE;

@@ -37,15 +37,14 @@ function drawPhone(run: SceneRun, node: string): Mark[] {
   const timer = address ? drawTimer(run, node, 'address expiry') : [];
   if (getRoleNodes(view, 'app').length > 1)
     return [...timer, text([0, -15], getName(node), { size: 15 }), drawAddress(6)];
+  const caption = { size: 15, isLight: true };
   return [
     ...timer,
     person([0, -9], getName(node), getCustomerMood(getOrderHistories(history)), 44),
     text([0, 22], getName(node), { size: 15 }),
-    drawAddress(60),
-    text([0, 84], address ? `kept for ${formatDuration(Number(params.addressTtlUs))}` : 'no address', {
-      size: 15,
-      isLight: true,
-    }),
+    ...(address
+      ? [drawAddress(60), text([0, 84], `kept for ${formatDuration(Number(params.addressTtlUs))}`, caption)]
+      : [text([0, 54], 'asks first', { ...caption, alt: 'has cached nothing' })]),
   ];
 }
 
@@ -87,14 +86,17 @@ function drawStreet(run: SceneRun, node: string): Mark[] {
   const [drawing, occupant] = getOccupant(run, node);
   const pizzas = getEffects(history, 'ledger').filter((effect) => effect.node === node);
   const isClosed = drawing === 'scissors';
+  const misdirected = countMisdirected(history);
   const [count, tone] = isClosed
     ? [
-        formatCount(countMisdirected(history), 'order'),
-        mark(getRecorded(history, 'order misdirected'), 'failed' as const),
+        formatCount(misdirected, 'order'),
+        mark(
+          getRecorded(history, 'order misdirected'),
+          misdirected > 0 ? ('failed' as const) : ('plain' as const),
+        ),
       ]
     : [formatCount(pizzas.length, 'pizza'), mark(pizzas, 'plain' as const)];
   return [
-    ...(isClosed ? [{ type: 'body', node, tone: 'waiting' } as const] : []),
     drawing === 'chef'
       ? person([0, -7], occupant === 'Sam' ? 'Sam' : 'Leo', 'calm', 38)
       : glyph([0, -9], drawing, 36),

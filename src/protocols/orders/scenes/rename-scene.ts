@@ -27,12 +27,9 @@ const drawField = (run: SceneRun, node: string, y: number, field: AddressField):
   createMarks(run, node).token([0, y], field, { ...FIELDS[field], width: 84, height: 22 });
 
 function drawApp(run: SceneRun, node: string): Mark[] {
-  const { text, glyph } = createMarks(run, node);
   return [
-    glyph([-40, -21], node === 'web' ? 'browser' : 'phone', 24),
-    text([13, -21], run.getName(node), { size: 15 }),
-    text([0, -1], 'writes', { size: 14, isLight: true }),
-    drawField(run, node, 20, getDisk(run, node).field ?? 'address'),
+    createMarks(run, node).text([0, -15], `${run.getName(node)} writes`, { size: 15 }),
+    drawField(run, node, 13, getDisk(run, node).field ?? 'address'),
   ];
 }
 
@@ -42,24 +39,36 @@ function drawKitchen(run: SceneRun): Mark[] {
   const fields = NAMES.filter((field) => reads[field]);
   const mood = getPizzas(run).some(({ value }) => !value.to) ? 'annoyed' : 'calm';
   return [
-    person([0, -38], 'Sam', mood, 58),
-    text([0, 4], `${run.getName('kitchen')} reads`, { size: 15 }),
-    ...fields.map((field, i) => drawField(run, 'kitchen', 28 + 25 * i, field)),
+    person([0, -103], 'Sam', mood, 54),
+    text([0, -60], `${run.getName('kitchen')} reads`, { size: 15 }),
+    ...fields.map((field, i) => drawField(run, 'kitchen', -36 + 24 * i, field)),
   ];
 }
 
-/** Draws the pizzas in a row. One without an address carries a question mark. */
+/** Draws the pizzas in Sam's kitchen. One without an address carries a question mark. */
 function drawPizzas(run: SceneRun): Mark[] {
   const pizzas = getPizzas(run);
   const lost = pizzas.filter(({ value }) => value.to === null);
   const shown = pizzas.slice(-MAX_PIZZAS);
-  const size = Math.min(36, WIDTH / shown.length);
+  const columns = shown.length > 10 ? 6 : 5;
+  const step = 126 / columns;
   const text = `${formatCount(pizzas.length, 'pizza')}${lost.length > 0 ? `, ${lost.length} without an address` : ''}`;
   return [
-    { type: 'text', at: [WIDTH - 4, 191], text, align: 'end', size: 15, tone: run.mark(pizzas, 'plain') },
+    {
+      type: 'text',
+      at: [WIDTH - (lost.length > 0 ? 4 : 72), 226],
+      text,
+      align: lost.length > 0 ? 'end' : 'middle',
+      size: 15,
+      tone: run.mark(pizzas, 'plain'),
+    },
     ...shown.flatMap((pizza, i): Mark[] => {
-      const at = [WIDTH - size * (shown.length - i - 0.5), 220] as const;
-      const drawing: Mark = { type: 'glyph', at, glyph: 'pizza', size, alt: '' };
+      const at = run.at(
+        'kitchen',
+        step * ((i % columns) - (columns - 1) / 2),
+        -5 + step * (1 + Math.floor(i / columns)),
+      );
+      const drawing: Mark = { type: 'glyph', at, glyph: 'pizza', size: step - 1, alt: '' };
       const sticker = { text: '?', look: 'solid', size: 16, width: 18, height: 20, alt: '' } as const;
       return lost.includes(pizza)
         ? [drawing, { type: 'token', at, tone: run.mark(pizza, 'waiting'), ...sticker }]
@@ -86,9 +95,9 @@ function drawDeadlines(run: SceneRun): Mark[] {
   const look = { size: 15, tone: 'waiting' } as const;
   return [
     ...phoneLines.map((line) =>
-      createMarks(run, 'phone').text([-56, -52], line, { ...look, align: 'start', tone: phoneTone }),
+      createMarks(run, 'phone').text([-66, -48], line, { ...look, align: 'start', tone: phoneTone }),
     ),
-    createMarks(run, 'kitchen').text([-56, 62], kitchenLine, { ...look, align: 'end' }),
+    createMarks(run, 'kitchen').text([-78, 66], kitchenLine, { ...look, align: 'end' }),
   ];
 }
 
@@ -109,9 +118,9 @@ export const renameScene: Scene = {
   size: [WIDTH, 240],
   maxBend: 20,
   place: (_, nodes) => ({
-    phone: { at: [60, nodes.some(({ id }) => id === 'web') ? 40 : 98], shape: 'box', size: [116, 74] },
-    web: { at: [60, 156], shape: 'box', size: [116, 74] },
-    kitchen: { at: [350, 98], shape: 'box', size: [96, 142] },
+    phone: { at: [72, nodes.some(({ id }) => id === 'web') ? 88 : 132], shape: 'box', size: [140, 68] },
+    web: { at: [72, 192], shape: 'box', size: [140, 68] },
+    kitchen: { at: [328, 132], shape: 'box', size: [140, 154] },
   }),
 
   draw: (run) => [

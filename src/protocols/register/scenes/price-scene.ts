@@ -11,7 +11,7 @@ import { getCopyChange } from './events';
 const SPEECH_PLACES: Readonly<Record<string, { offset: Point; align: 'start' | 'end' }>> = {
   york: { offset: [-40, -46], align: 'start' },
   dublin: { offset: [40, -46], align: 'end' },
-  singapore: { offset: [-48, 11], align: 'end' },
+  singapore: { offset: [-52, 11], align: 'end' },
 };
 
 /** Returns how far a replica's quorum has come, or else what its last write or old answer rests on. */
@@ -48,22 +48,24 @@ function drawReplica(run: SceneRun, replica: NodeView, initial: Json): Mark[] {
   ];
   const speech = getSpeech(run, replica, initial);
   const place = SPEECH_PLACES[node];
-  return speech && place
-    ? [
-        ...marks,
-        {
-          type: 'token',
-          node,
-          at: at(node, ...place.offset),
-          align: place.align,
-          tail: at(node),
-          text: speech[0],
-          tone: speech[1],
-          size: 15,
-          height: 22,
-        },
-      ]
-    : marks;
+  if (speech && place)
+    marks.push({
+      type: 'token',
+      node,
+      at: at(node, ...place.offset),
+      align: place.align,
+      tail: at(node),
+      text: speech[0],
+      tone: speech[1],
+      size: 15,
+      height: 22,
+    });
+  // Joins a reader to the city, across the room that is kept for its speech.
+  else if (node !== 'singapore') {
+    const inward = node === 'york' ? 1 : -1;
+    marks.push({ type: 'arrow', at: at(node, 50 * inward, -55), to: at(node, 32 * inward, -33) });
+  }
+  return marks;
 }
 
 /** A write that takes longer annoys Leo, even if it succeeds. */
@@ -72,7 +74,7 @@ const PATIENCE_US = 500_000;
 function drawLeo(run: SceneRun, y: number): Mark[] {
   const call = run.history.operations.findLast(({ node }) => node === 'leo');
   const isAnnoyed = call?.outcome === 'ok' && Number(call.completedAt) - call.invokedAt > PATIENCE_US;
-  return drawCaller(run, 'leo', [250, y], { x: 279, align: 'start' }).map(
+  return drawCaller(run, 'leo', [253, y], { x: 281, align: 'start' }).map(
     (mark): Mark => (isAnnoyed && mark.type === 'person' ? { ...mark, mood: 'annoyed' } : mark),
   );
 }
