@@ -95,9 +95,8 @@ test('the tour warns in sight if storage is blocked, until that is dismissed', a
     .filter({ hasText: 'does not let Faultline keep anything' });
   await expect(warning).toBeInViewport({ ratio: 1 });
   await warning.getByRole('button', { name: 'Dismiss' }).click();
-  const level = page.getByRole('link', { name: /^Level 2/ });
-  await level.click();
-  await expect(level).toHaveAttribute('aria-current', 'page');
+  await page.getByRole('link', { name: 'Skip' }).click();
+  await expect(page).toHaveURL(/tour\/map\/$/);
   await expect(warning).toHaveCount(0);
 });
 

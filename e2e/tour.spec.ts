@@ -61,7 +61,7 @@ async function playScreen({ page, input, check }: Player, screen: Screen): Promi
       const [answer] = incidents
         .filter(({ id }) => id === screen.id)
         .map(({ fallacy }) => fallacies[fallacy]);
-      await input.press(page.getByRole('button', { name: fallacies.secure.name }));
+      await input.press(page.getByRole('button', { name: fallacies.reliable.name }));
       await check(`${screen.id}, missed`);
       return input.press(page.getByRole('button', { name: answer?.name ?? '' }));
     }

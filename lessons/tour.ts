@@ -74,7 +74,7 @@ export const stops: readonly Stop[] = [
     question: 'Can you spot the others in an incident?',
     screens: [
       { kind: 'incident', id: 'slow-menu' },
-      { kind: 'incident', id: 'wrong-shop' },
+      { kind: 'incident', id: 'nine-pizzas' },
       { kind: 'incident', id: 'burnt-pizza' },
     ],
     conclusion: {
@@ -107,8 +107,8 @@ export const stops: readonly Stop[] = [
       { kind: 'bank', id: 'queue', puzzle: 'answer-bob' },
     ],
     conclusion: {
-      title: 'A partition makes you choose',
-      text: 'If the other side can write, a copy that is cut off must refuse, or risk a wrong answer. Choose for each kind of data.',
+      title: 'Consistency or availability',
+      text: 'A partition makes you choose. If the other side can write, a copy that is cut off must refuse, or risk a wrong answer.',
     },
   },
   {
@@ -127,7 +127,7 @@ export const stops: readonly Stop[] = [
         terms: [
           ['Linearizable', 'Once “Sushi?” is saved, everyone who looks sees it. This is CAP’s consistency.'],
           ['Sequential', 'Everyone sees the same order, but may see “Sushi?” late.'],
-          ['Causal', '“OK.” comes after all that Ann had read. Other messages may swap.'],
+          ['Causal', 'A reply never shows before its question. Other messages may swap.'],
           ['Eventual', 'Any order for now. The copies agree in the end, if the writing stops.'],
         ],
         still: 'two-restaurants',

@@ -4,11 +4,11 @@ import type { ReactElement, ReactNode } from 'react';
 import type { LoadedBrief, LoadedPuzzle } from '#/course/puzzles/solution';
 import type { LivePuzzle, Puzzle } from '#/course/schema/puzzle';
 import { cacheLesson } from '#/web/pages/lesson/lesson-download';
-import { NextButton } from '#/web/pages/puzzles/NextButton';
 import type { Dot } from '#/web/pages/puzzles/SlimFrame';
 import type { Progress } from '#/web/progress';
 import { PageTitle } from '#/web/router/PageTitle';
 import { type Idea, type Screen, type Stop, stops } from '../../../../lessons/tour';
+import { Continue } from './Continue';
 import { getListedPuzzle, isTaskDone, listTasks } from './tour-marks';
 import { findNextId, findStep, pageIds, type Step, steps } from './tour-order';
 import { getTourPath, MAP_ID, SUMMARY_ID, savePlace } from './tour-progress';
@@ -86,14 +86,14 @@ async function loadScreen(stop: Stop, screen: Screen, next: ReactNode): Promise<
         import('./crowd/ShopScreen'),
         loadTourPuzzle<LoadedBrief>(screen.puzzle, 'brief'),
       ]);
-      return <ShopScreen id={screen.id} loaded={loaded} next={next} />;
+      return <ShopScreen loaded={loaded} next={next} />;
     }
     case 'bank': {
       const [{ BankScreen }, loaded] = await Promise.all([
         import('./crowd/BankScreen'),
         loadTourPuzzle(screen.puzzle, 'defend'),
       ]);
-      return <BankScreen id={screen.id} loaded={loaded} next={next} />;
+      return <BankScreen loaded={loaded} next={next} />;
     }
   }
 }
@@ -105,7 +105,9 @@ async function loadContent(id: string): Promise<ReactElement> {
   }
   const step = findStep(id);
   if (step?.screen) {
-    const next = <NextButton to={getTourPath(findNextId(id) ?? MAP_ID)} label="Continue" />;
+    // The wins of puzzles and rounds are saved for their lessons.
+    const doneId = ['incident', 'shop', 'bank'].includes(step.screen.kind) ? id : undefined;
+    const next = <Continue nextId={findNextId(id) ?? MAP_ID} doneId={doneId} />;
     return loadScreen(step.stop, step.screen, next);
   }
   const { MapScreen } = await import('./MapScreen');

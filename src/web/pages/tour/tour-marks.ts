@@ -25,7 +25,8 @@ export function isTaskDone(progress: Progress, stop: Stop, task: Task): boolean 
     case 'puzzle':
       return getPuzzleMark(progress, getListedPuzzle(task.puzzle)) !== 'open';
     case 'incident':
-      return getIncidentMark(progress, task.id) !== 'open';
+      // A miss has a mark too, before the incident is finished.
+      return getIncidentMark(progress, task.id) === 'unaided' || isWon(progress, getScreenKey(task.id));
     case 'round': {
       const opening = puzzles.find(({ lesson, kind }) => lesson === stop.lesson && kind === 'live');
       return isWon(progress, getRoundKey({ replays: opening?.id ?? '' }, { id: task.safeguard }));

@@ -1,13 +1,12 @@
 /** The learner answers CAP's dilemma for a whole queue, and sees what each answer costs. */
 
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import type { Point } from '#/engine/contracts';
 import { group } from '#/web/drawing/shapes';
 import { drawToken } from '#/web/stage/marks/draw-marks';
 import { Button } from '#/web/ui';
 import { StoryPanel } from '../StoryPanel';
-import { getScreenKey, saveWin } from '../tour-progress';
 import styles from './CrowdScreen.module.css';
 import { CrowdStage } from './CrowdStage';
 import { CUSTOMER_COUNT, type Face } from './crowd';
@@ -71,14 +70,11 @@ function renderQueue(withdrawals: readonly Withdrawal[]) {
   );
 }
 
-export function BankScreen({ id, loaded, next }: { id: string; loaded: LoadedPuzzle; next: ReactNode }) {
+export function BankScreen({ loaded, next }: { loaded: LoadedPuzzle; next: ReactNode }) {
   /** Without repeats, and the present one last. */
   const [tried, setTried] = useState<readonly Policy[]>([]);
   const policy = tried.at(-1);
   const isDone = tried.length === POLICIES.length;
-  useEffect(() => {
-    if (isDone) void saveWin(getScreenKey(id));
-  }, [isDone, id]);
   const [stalePercent, setStalePercent] = useState(2 * STEP_PERCENT);
   const { title, text } = POLICIES.find((other) => other.id === policy) ?? QUESTION;
   const stage = policy ? (

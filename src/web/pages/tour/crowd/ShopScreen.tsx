@@ -1,11 +1,10 @@
 /** A hundred customers pay on a network that loses messages: with a brief's first design, and then with its solution. */
 
-import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import type { LoadedBrief } from '#/course/puzzles/solution';
 import { Button, Switch } from '#/web/ui';
 import { useReducedMotion } from '#/web/ui/use-reduced-motion';
 import { StoryPanel } from '../StoryPanel';
-import { getScreenKey, saveWin } from '../tour-progress';
 import styles from './CrowdScreen.module.css';
 import { CUSTOMER_COUNT } from './crowd';
 import { PercentSlider } from './PercentSlider';
@@ -33,7 +32,7 @@ const FIXED = {
   text: 'Storage now saves the key and the charge together, or neither. And its unique index refuses a second copy of a key, even if two tries overlap.',
 };
 
-export function ShopScreen({ id, loaded, next }: { id: string; loaded: LoadedBrief; next: ReactNode }) {
+export function ShopScreen({ loaded, next }: { loaded: LoadedBrief; next: ReactNode }) {
   const prefersReducedMotion = useReducedMotion();
   const shops = useMemo(() => compileShops(loaded), [loaded]);
   const [phase, setPhase] = useState<Phase>('ready');
@@ -43,9 +42,6 @@ export function ShopScreen({ id, loaded, next }: { id: string; loaded: LoadedBri
   const after = useMemo(() => serveCustomers(shops.safe, lossPercent), [shops, lossPercent]);
   const customers = isSafe ? after : before;
   const isDone = isSafe && phase === 'ended';
-  useEffect(() => {
-    if (isDone) void saveWin(getScreenKey(id));
-  }, [isDone, id]);
 
   const play = () => setPhase(prefersReducedMotion ? 'ended' : 'playing');
   function switchKey(isOn: boolean): void {
