@@ -8,6 +8,7 @@ import { expect, type Page, test } from './support/fixtures';
 import { readSolvedPuzzles, solvePuzzle } from './support/frame';
 import { keyboardDriver, pointerDriver } from './support/input-driver';
 import { startIsolatedSite } from './support/isolated-site';
+import { getCentre, linkTarget } from './support/stage';
 
 const { slugs } = readCourse(fileURLToPath(new URL('..', import.meta.url)));
 const puzzles = (await Promise.all(slugs.map(readSolvedPuzzles))).flat();
@@ -173,6 +174,18 @@ test('works offline once its map has been open', async ({ browser }) => {
   await waitForPage(page);
   await playTour({ page, input: pointerDriver(page), check: async () => {} });
   await cleanUp();
+});
+
+test('cuts a second link, although the first cut’s Repair stands beside it', async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
+  await page.goto('tour/dinner/');
+  await waitForPage(page);
+  for (const friend of ['Ann', 'Bob']) {
+    await button(page, 'Partition').click();
+    const { x, y } = await getCentre(linkTarget(getByPart(page, 'panel'), friend, 'Cem'));
+    await page.mouse.click(x, y);
+  }
+  await expect(getByPart(page, 'fault-bar')).toHaveText(['Ann–Cem cut', 'Bob–Cem cut']);
 });
 
 test('Continue needs no download', async ({ page }) => {

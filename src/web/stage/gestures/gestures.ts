@@ -13,7 +13,7 @@ import { curvePath, path, type Shape, zigzagPath } from '#/web/drawing/shapes';
 import { getBodyPath } from '../marks/draw-marks';
 import { getCrackHandle } from '../marks/place-tags';
 import { getGap } from '../model/find-cracks';
-import { formatOffset, type StageLink, type StageModel } from '../model/stage-model';
+import { type Crack, formatOffset, type StageLink, type StageModel } from '../model/stage-model';
 import type { PlacedMessage } from '../motion/draw-flights';
 import { canTurnClock } from '../motion/draw-timers-and-dials';
 import type { FaultEditor, StageTool, Target } from './fault-editor';
@@ -46,6 +46,9 @@ const isOnButton = ({ marks }: StageModel, [x, y]: Point): boolean =>
     return Math.abs(dx) < 0.28 && dy > 0.01 && dy < 0.26;
   });
 
+/** About half the height of the label “Repair”. */
+const HANDLE_RADIUS = 11;
+
 /** Returns what a click at a point means with a tool, or without one. */
 export function findTarget(
   model: StageModel,
@@ -56,7 +59,16 @@ export function findTarget(
   const isFor = (...tools: StageTool[]) => tool === null || tool === 'menu' || tools.includes(tool);
   const cracks = model.cracks.filter(({ phase }) => phase === 'present');
   const handle = findNearest(cracks, 30, (crack) => getDistance(point, getCrackHandle(crack, model)));
-  if (handle) return { type: 'crack', crack: handle };
+  const getLinkGap = (link: StageLink) =>
+    Math.min(...getPieces(link).map((piece) => getDistanceToSegment(point, piece)));
+  // The handle's reach is larger than its label, and must not take a click from the next link to be cut.
+  const isOnOtherLink = (crack: Crack) => {
+    const labelGap = getDistance(point, getCrackHandle(crack, model)) - HANDLE_RADIUS;
+    return model.links.some(
+      (link) => !link.isQuiet && !crack.links.includes(link) && getLinkGap(link) < labelGap,
+    );
+  };
+  if (handle && !(tool === 'partition' && isOnOtherLink(handle))) return { type: 'crack', crack: handle };
   const node = findNearest(model.nodes, 4, ({ place }) => getGap(place, point));
   if (node?.status === 'running' && tool === null && isOnButton(model, point)) return { type: 'button' };
   if (node && isFor('crash', 'partition', 'delay')) return { type: 'node', node };
@@ -68,9 +80,7 @@ export function findTarget(
   const links = model.links.filter(
     (link) => !link.isQuiet || link.delayUs > 0 || tool === 'drop' || tool === 'menu',
   );
-  const link = findNearest(links, tool ? 1.4 * LINK_REACH : LINK_REACH, (candidate) =>
-    Math.min(...getPieces(candidate).map((piece) => getDistanceToSegment(point, piece))),
-  );
+  const link = findNearest(links, tool ? 1.4 * LINK_REACH : LINK_REACH, getLinkGap);
   return link && isFor('partition', 'delay', 'drop') ? { type: 'link', link } : null;
 }
 
