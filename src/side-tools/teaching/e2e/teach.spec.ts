@@ -8,6 +8,7 @@ import { expect, type Page, test } from '#e2e/support/fixtures';
 import { pointerDriver } from '#e2e/support/input-driver';
 import { solveFirstLessonPuzzles } from '#e2e/support/lesson-puzzles';
 import { openFramed } from '#e2e/support/open-framed';
+import { finalBreaks } from '../../../../lessons/course';
 import { quiz } from '../../../../lessons/outbox/lesson';
 import puzzles from '../../../../lessons/outbox/puzzles';
 import { listAssignedCases } from '../model/assigned-cases';
@@ -65,7 +66,7 @@ test('a teacher assigns work, and grades three files of which one is damaged', a
   });
   const csv = await download(page, 'Download grades.csv');
   const [headings, annRow, , bobRow] = csv.text.split('\r\n');
-  const maximum = quiz.length + puzzles.length;
+  const maximum = quiz.length + puzzles.filter(({ id }) => !finalBreaks.includes(id)).length;
   expect(headings).toContain('"assignment","score","maximum score"');
   expect(annRow).toContain(`"Week 1","0","${maximum}"`);
   expect(bobRow).toContain(`"Week 1","0","${maximum}"`);
