@@ -119,7 +119,7 @@ export default definePuzzles(
     ],
     scenario: withoutTimestampServer,
     variant: { knobs: healthy },
-    healthy: 'A’s timestamp, 48, reaches B first. So “cancelled” gets a later one, and wins.',
+    healthy: 'A’s timestamp, 48, reaches B first. So “cancelled” gets 48 + 2, and wins.',
     slider: 'replication-delay',
     timeline: openingTimeline,
     settleUs: 600 * ms,

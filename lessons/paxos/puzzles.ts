@@ -19,7 +19,6 @@ import {
   ACCEPTORS,
   acceptance,
   annsRejection,
-  answersTooEarly,
   CUSTOMERS,
   hasBobAdopted,
   hasCrashed,
@@ -85,6 +84,12 @@ const delayAccept = (to: string) => inFlight(delay(message('ann', to, 'accept'),
 const soldOnce = { when: [not(isUnsold)], text: 'Sold to {owner}', status: 'ok' } as const;
 const reportOfAnn = { type: 'sent', kind: 'promise', to: 'bob', contains: 'Ann' } as const;
 const bobsNameArrives = { type: 'delivered', kind: 'accept', from: 'bob', to: 'S2' } as const;
+const bothGetSeat = keyMoment(
+  { after: { type: 'completed', node: 'bob' } },
+  'Bob was told “no value”, so he gets Ann’s seat too.',
+  hasBobSeat,
+  run.hasFacts({ chosen: ['Ann', 'Bob'] }),
+);
 const ignoresBob = keyMoment(
   { before: { ...bobsNameArrives, kind: 'prepare' } },
   'Bob is asking, but S2 is locked until Ann’s name arrives.',
@@ -124,7 +129,7 @@ export default definePuzzles(
           'Bob was told “no value” {gap} before Ann’s name arrived. So he sent his own, and both names got a majority.',
           ...isAnsweredTooEarly,
         ),
-        keyMoment: answersTooEarly,
+        keyMoment: bothGetSeat,
       },
       {
         ...say(

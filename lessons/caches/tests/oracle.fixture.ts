@@ -21,7 +21,7 @@ const oracle: SceneOracle = (run) => {
   );
   const isStale = cached !== undefined && cached !== stored;
   const oldPrices = sum(marks, (mark) =>
-    'text' in mark && mark.text?.endsWith('saw $10') ? Number.parseInt(mark.text, 10) : 0,
+    'text' in mark && mark.text?.endsWith('saw $10') ? Number.parseInt(mark.text, 10) || 1 : 0,
   );
   const reasons: Reasons = {
     'The database’s disk was wiped.': hasLostDisk('database'),

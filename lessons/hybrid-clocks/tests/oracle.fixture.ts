@@ -21,7 +21,7 @@ const oracle: SceneOracle = (run) => {
   const steps = marks
     .filter((mark) => mark.type === 'glyph')
     .filter(({ node, glyph }) => !node && glyph !== 'disk');
-  const backup = marks.find((mark) => mark.type === 'token');
+  const backup = marks.filter((mark) => mark.type === 'token').find(({ tone }) => tone === 'stored');
   const edgeX = Number(backup?.at[0]) + Number(backup?.width) / 2;
   const hasText = (text: string) => marks.some((mark) => mark.type === 'text' && mark.text === text);
   const stamps = lines.map(({ time: { l, c } }) => `${format(l)}${c > 0 ? ` + ${c}` : ''}`);

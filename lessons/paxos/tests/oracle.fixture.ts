@@ -60,9 +60,7 @@ const oracle: SceneOracle = (run) => {
       return [
         shownChoice.includes(name) !== chosen.has(name) && `is wrong about whether ${name} is chosen`,
         run.result.text.startsWith(`The seat is ${name}’s`) && !chosen.has(name) && `${name} isn’t chosen`,
-        getTexts(node).includes('The seat is mine') &&
-          !wasTold(node, name) &&
-          `${name} wasn’t given the seat`,
+        getTexts(node).includes('My seat') && !wasTold(node, name) && `${name} wasn’t given the seat`,
       ];
     }),
     run.checkViolation('one value is chosen', chosen.size === 2),

@@ -4,13 +4,16 @@ import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 type Entry = { readonly index: number; readonly term: number; readonly f: string; readonly value: unknown };
 
+const getTerm = (disk: Readonly<Record<string, unknown>>) =>
+  (disk['term and vote'] as { currentTerm: number } | undefined)?.currentTerm ?? 0;
+
 /** The bank draws each server's term, and no logs. */
 const accountOracle: SceneOracle = (run) => [
   getWriteReasons(run),
   ...run.view.nodes
     .filter(({ role }) => role === 'server')
     .map(({ id, durable }) => {
-      const term = (durable['term and vote'] as { currentTerm: number } | undefined)?.currentTerm ?? 0;
+      const term = getTerm(durable);
       return !run.getTexts(id).includes(`term ${term}`) && `${id} doesn’t show term ${term}`;
     }),
 ];
@@ -63,9 +66,10 @@ const oracle: SceneOracle = (run) => {
     const entries = log.slice(firsts.every((first) => first?.f === 'no-op' && first.term === 1) ? 1 : 0);
     const isSharedTaco = ({ value }: Entry) =>
       value === 'taco' && firsts.every((first) => first?.value === 'taco');
+    const hasSecondTerm = view.nodes.some(({ durable }) => getTerm(durable) > 1);
     const cells = entries.map(
       (entry) =>
-        `term ${entry.term},${entry.value ?? 'no-op'}${isApplied(entry) || isSharedTaco(entry) ? ',tick' : ''}`,
+        `${hasSecondTerm ? `term ${entry.term},` : ''}${entry.value ?? 'no-op'}${isApplied(entry) || isSharedTaco(entry) ? ',tick' : ''}`,
     );
     return {
       shown,

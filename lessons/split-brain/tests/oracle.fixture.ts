@@ -8,9 +8,11 @@ import type { Mark } from '#/engine/contracts';
 const hasCrown = (marks: readonly Mark[], node: string) =>
   marks.some((mark) => mark.node === node && mark.type === 'glyph' && mark.glyph === 'crown');
 
-/** Lists the names on the cards that stand on the table. */
-const listCards = (marks: readonly Mark[]) =>
-  marks.flatMap((mark) => (mark.type === 'token' && mark.alt?.endsWith('has the table') ? [mark.text] : []));
+/** Lists the guests to whom the picture gives the table. */
+const listOwners = (marks: readonly Mark[]) =>
+  marks.flatMap((mark) =>
+    'text' in mark && mark.alt?.endsWith('has the table') ? [mark.text?.replace('’s table', '')] : [],
+  );
 
 const checkReplicas: SceneOracle = (run) => {
   const { history, view, params, marks, result, isIncomplete } = run;
@@ -63,7 +65,7 @@ const checkReplicas: SceneOracle = (run) => {
       const texts = getTexts(id);
       if (role === 'guest')
         return (
-          listCards(marks).some((name) => name?.toLowerCase() === id) !== told.includes(id) &&
+          listOwners(marks).some((name) => name?.toLowerCase() === id) !== told.includes(id) &&
           `is wrong about ${id}’s table`
         );
       const isLeader = (state as { role?: string } | null)?.role === 'leader';
@@ -106,7 +108,7 @@ const checkLock: SceneOracle = (run) => {
     highest !== undefined &&
       !getTexts('storage').includes(`highest: #${highest}`) &&
       'hides the highest token',
-    listCards(marks).length !== told.length && 'is wrong about who was given the table',
+    listOwners(marks).length !== told.length && 'is wrong about who was given the table',
   ];
 };
 

@@ -82,11 +82,12 @@ function drawVisitors(run: SceneRun): Mark[] {
   const size = Math.min(VISITORS.faceSize, pitch - 19);
   return [
     { type: 'text', text: 'Visitors', at: [VISITORS.x, 12], size: 15 },
+    { type: 'arrow', at: [VISITORS.x + 30, VISITORS.top], to: run.at('web', -34, 2) },
     ...(tallies.size === 0 ? drawFaces(0, 1, 'calm', VISITORS.top, size) : []),
     ...[...tallies.values()].flatMap(({ answer: { text, tone, mood, look }, count }, row): Mark[] => {
       const y = VISITORS.top + pitch * row;
       const label = {
-        text: `${count} ${text}`,
+        text: count > 1 ? `${count} ${text}` : text,
         at: [VISITORS.x, y + size / 2 + 10],
         size: 14,
         tone,
@@ -101,8 +102,8 @@ function drawVisitors(run: SceneRun): Mark[] {
 
 function drawPriceTag(node: string, [x, y]: Point, price: number, tone: SceneTone): Mark[] {
   return [
-    { type: 'glyph', node, at: [x, y], glyph: 'price-tag', size: 64, tone },
-    { type: 'token', node, at: [x + 6, y], text: formatPrice(price), size: 19, width: 42, height: 25, tone },
+    { type: 'glyph', node, at: [x, y], glyph: 'price-tag', size: 58, tone },
+    { type: 'token', node, at: [x + 6, y], text: formatPrice(price), size: 18, width: 38, height: 23, tone },
   ];
 }
 
@@ -170,18 +171,21 @@ function drawDatabase(run: SceneRun): Mark[] {
     'stored',
   );
   const step = 10;
+  const alt = `${busy} of ${length} queries`;
+  // The connections only matter once there is a crowd.
+  const isCrowded = busy > 1 || history.requests.some(({ f }) => f === 'crowd');
+  const connections: Mark = {
+    type: 'dots',
+    node,
+    at: at(node, (step * (1 - length)) / 2, -32),
+    size: step - 2,
+    step: [step, 0],
+    items: Array.from({ length }, (_, i) => (i < busy ? { tone: 'waiting' } : { look: 'tint' })),
+  };
   return [
-    { type: 'text', node, at: at(node, 0, -14), text: 'Database', size: 14 },
-    ...drawPriceTag(node, at(node, 0, 10), getStoredPrice(view), tone),
-    {
-      type: 'dots',
-      node,
-      at: at(node, (step * (1 - length)) / 2, 31),
-      size: step - 2,
-      step: [step, 0],
-      items: Array.from({ length }, (_, i) => (i < busy ? { tone: 'waiting' } : { look: 'tint' })),
-      alt: `${busy} of ${length} queries`,
-    },
+    { type: 'text', node, at: at(node, 0, -12), text: 'Database', size: 14, alt: `Database, ${alt}` },
+    ...drawPriceTag(node, at(node, 0, 14), getStoredPrice(view), tone),
+    ...(isCrowded ? [connections] : []),
   ];
 }
 

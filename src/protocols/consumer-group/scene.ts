@@ -13,8 +13,8 @@ import { traceRefunds } from './spec';
 import { type GroupDisk, type GroupMessages, storesOffsetInDatabase } from './types';
 
 const SLOTS = 10;
-/** A log with no more refunds than customers has room for their faces. */
-const CUSTOMERS = ['Ben', 'Nora', 'Leo'];
+/** A log of up to this many refunds has room for words. */
+const WIDE_SLOTS = 3;
 /** From the middle of the broker or the database. Their names stand left of the slots. */
 const ROW = { nameX: -171, left: -128, width: 330 };
 /** A try fast-forwards after this many payments, which only happens if the group never gets ahead. */
@@ -22,8 +22,9 @@ const WATCHED_PAYMENTS = 20;
 
 const getDisk = ({ view }: SceneRun, role: string) => getNodeDisk<GroupDisk>(getRoleNodes(view, role)[0]);
 
-const hasWideSlots = ({ history }: SceneRun) => getEffects(history, 'log').length <= CUSTOMERS.length;
-const getSlotWidth = (run: SceneRun) => ROW.width / (hasWideSlots(run) ? CUSTOMERS.length : SLOTS);
+const hasWideSlots = ({ history }: SceneRun) => getEffects(history, 'log').length <= WIDE_SLOTS;
+/** Leaves one slot free, at which the offset points once all refunds are done. */
+const getSlotWidth = (run: SceneRun) => ROW.width / ((hasWideSlots(run) ? WIDE_SLOTS : SLOTS) + 1);
 
 const getSlot = (run: SceneRun, node: string, offset: number, dx = 0, dy = 0): Point =>
   run.at(node, ROW.left + (offset + 0.5) * getSlotWidth(run) + dx, dy);
@@ -49,28 +50,46 @@ function drawBroker(run: SceneRun): Mark[] {
   const { log = [], committed = 0, assignment } = getDisk(run, 'broker');
   const owner = assignment?.consumer ? `log assigned to ${assignment.consumer}` : 'log unassigned';
   const isWide = hasWideSlots(run);
+  const end: Mark = {
+    type: 'text',
+    node,
+    at: getSlot(run, node, log.length),
+    text: `no #${log.length} yet`,
+    size: 14,
+    tone: 'plain',
+    isLight: true,
+  };
   return [
     { type: 'text', node, at: at(node, ROW.nameX, -8), text: run.getName(node), size: 15 },
-    { type: 'text', node, at: at(node, ROW.nameX, 8), text: 'log', size: 14, isLight: true, alt: owner },
+    {
+      type: 'text',
+      node,
+      at: at(node, ROW.nameX, 8),
+      text: 'refund log',
+      size: 14,
+      isLight: true,
+      alt: owner,
+    },
     ...log.slice(0, SLOTS).flatMap(({ offset }): Mark[] => [
       {
         type: 'glyph',
         node,
-        at: isWide ? getSlot(run, node, offset, -35) : getSlot(run, node, offset, 0, -8),
+        at: isWide ? getSlot(run, node, offset, -14) : getSlot(run, node, offset, 0, -8),
         glyph: 'receipt',
-        size: isWide ? 31 : 19,
+        size: isWide ? 28 : 19,
       },
       {
         type: 'text',
         node,
         at: isWide ? getSlot(run, node, offset, 14) : getSlot(run, node, offset, 0, 10),
-        text: isWide ? `refund #${offset}` : String(offset),
+        text: isWide ? `#${offset}` : String(offset),
         size: 14,
         alt: '',
         tone: offset < committed ? 'plain' : 'stored',
         isLight: offset < committed,
       },
     ]),
+    ...(isWide ? [end] : []),
     drawPointer(run, node, committed, -33, {
       text: `committed ${committed}`,
       ...(!storesOffsetInDatabase(params) && { tone: 'stored', look: 'solid' }),
@@ -132,53 +151,38 @@ function drawConsumer(run: SceneRun, consumer: NodeView): Mark[] {
 function drawPayment(run: SceneRun, refund: ReturnType<typeof traceRefunds>[number], slot: number): Mark[] {
   const { entry, offset, repeats, isPaid, isDeadLetter } = refund;
   const node = 'database';
-  const name = hasWideSlots(run) ? CUSTOMERS[slot] : undefined;
+  const isWide = hasWideSlots(run);
   const harm = run.mark(isPaid ? repeats : [entry, ...repeats], undefined);
-  const unpaidMood = harm ? 'upset' : 'waiting';
-  const face: Mark[] = name
-    ? [
-        {
-          type: 'person',
-          at: getSlot(run, node, slot, -32),
-          name,
-          mood: isPaid ? 'pleased' : unpaidMood,
-          size: 38,
-          alt: '',
-        },
-      ]
-    : [];
   const isRepeated = repeats.length > 0;
-  const at = name ? getSlot(run, node, slot, 6) : getSlot(run, node, slot, 0, isRepeated ? -8 : 0);
-  const glyph = { type: 'glyph', node, at, size: name ? 28 : 22 } as const;
-  if (isDeadLetter) return [...face, { ...glyph, glyph: 'bin', alt: `${offset} is set aside` }];
-  if (!isPaid) {
-    const label = {
-      type: 'text',
-      node,
-      size: 14,
-      tone: harm ?? 'plain',
-      isLight: !harm,
-      alt: `${offset} is unpaid`,
-    } as const;
+  const at = isWide ? getSlot(run, node, slot, -16) : getSlot(run, node, slot, 0, isRepeated ? -8 : 0);
+  const glyph = { type: 'glyph', node, at, size: isWide ? 28 : 22 } as const;
+  const label = { type: 'text', node, size: 14, tone: harm ?? 'plain', isLight: !harm } as const;
+  if (isDeadLetter) return [{ ...glyph, glyph: 'bin', alt: `${offset} is set aside` }];
+  if (!isPaid)
     return [
-      ...face,
-      name ? { ...label, at: getSlot(run, node, slot, 18), text: 'not paid' } : { ...label, at, text: '$0' },
+      {
+        ...label,
+        at: getSlot(run, node, slot),
+        text: isWide ? 'not paid' : '$0',
+        alt: `${offset} is unpaid`,
+      },
     ];
-  }
   const coin: Mark = { ...glyph, glyph: 'coin', count: repeats.length + 1, alt: `${offset} is paid` };
+  const noteAt = isWide ? getSlot(run, node, slot, 17) : getSlot(run, node, slot, 0, 11);
+  if (!isRepeated) return isWide ? [coin, { ...label, at: noteAt, text: 'paid', alt: '' }] : [coin];
   const again: Mark = {
     type: 'token',
     node,
-    at: name ? getSlot(run, node, slot, 38) : getSlot(run, node, slot, 0, 11),
-    width: 30,
-    height: name ? 24 : 16,
+    at: noteAt,
+    width: 28,
+    height: isWide ? 24 : 16,
     size: 14,
     look: 'solid',
     tone: harm ?? 'waiting',
     text: `×${repeats.length + 1}`,
     alt: `${offset} is paid again`,
   };
-  return [...face, coin, ...(isRepeated ? [again] : [])];
+  return [coin, again];
 }
 
 /** Underlines the paid refunds that the next consumer would get again. */

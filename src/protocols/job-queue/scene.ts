@@ -126,7 +126,7 @@ function drawWorker(run: SceneRun, worker: NodeView): Mark[] {
   return marks.filter((shown) => shown !== false);
 }
 
-/** Draws the printer, and Ann above the shelf for her book. */
+/** Draws the printer, and below it Ann with her books. */
 function drawPrinter({ at, mark, history }: SceneRun): Mark[] {
   const node = 'printer';
   const books = getEffects<Attempt>(history, 'books');
@@ -137,35 +137,33 @@ function drawPrinter({ at, mark, history }: SceneRun): Mark[] {
   const marks: Mark[] = [
     { type: 'glyph', node, at: at(node, 0, -11), glyph: 'printer', size: 34 },
     { ...label, node, at: at(node, 0, 16), text: 'Printer', size: 14 },
-    { type: 'token', at: at(node, 34, 87), width: 104, height: 6, look: 'solid' },
     ...shown.map(
       (book, i): Mark => ({
         type: 'glyph',
         node,
-        at: at(node, 33 * (i - (shown.length - 1) / 2) + 34, 68),
+        at: at(node, 23 * i - 2, 80),
         glyph: 'book',
-        size: 35,
+        size: 30,
         alt: '',
         tone: mark(book, undefined),
       }),
     ),
-    { ...label, node, at: at(node, 34, 99), text: formatCount(books.length, 'book'), tone },
+    { ...label, node, at: at(node, 0, -48), text: formatCount(books.length, 'book'), tone },
     {
       type: 'person',
-      at: at(node, 61, 2),
+      at: at(node, -40, 76),
       name: 'Ann',
       mood: books.length === 1 ? 'pleased' : otherMood,
-      size: 56,
+      size: 48,
     },
     {
       ...label,
-      at: at(node, 87, 42),
-      align: 'end',
+      at: at(node, -20, 111),
       text: `Ann ${books.length > 0 ? 'waited' : 'waits'} ${getWaitSeconds(history)} s`,
     },
   ];
   if (getEffects(history, 'ignored').length > 0)
-    marks.push({ ...label, node, at: at(node, 34, 113), text: 'repeat ignored', size: 14, isLight: true });
+    marks.push({ ...label, node, at: at(node, 0, -66), text: 'repeat ignored', size: 14, isLight: true });
   return marks;
 }
 
@@ -201,7 +199,7 @@ export const bookScene: Scene = {
     queue: { at: [53, 120], shape: 'circle', size: [88, 88] },
     A: { at: [211, 43], shape: 'circle', size: [72, 72] },
     B: { at: [211, 197], shape: 'circle', size: [72, 72] },
-    printer: { at: [339, 120], shape: 'circle', size: [64, 64] },
+    printer: { at: [369, 120], shape: 'circle', size: [68, 68] },
   }),
   draw: (run) => [
     ...getRoleNodes(run.view, 'queue').flatMap((queue) => drawQueue(run, queue)),

@@ -12,23 +12,23 @@ import { isBefore, ZERO_TIME } from './timestamps';
 import type { ClockDisk, ClockMessages } from './types';
 
 const DIAL_PERIOD_US = 1_400_000;
-const DIAL_SIZE = 44;
-const STEP_SIZE = 32;
+const DIAL_SIZE = 42;
+const STEP_SIZE = 28;
 const STEP_GLYPHS: readonly GlyphName[] = ['receipt', 'banknote', 'pizza'];
 /** These times stand at these places, which leaves room for labels. Times beyond them shrink the scale. */
 const AXIS = { fromUs: 940_000, toUs: 1_340_000, left: 108, right: 264 };
 /** The left and top edges of the backup's box, and the axis. */
-const [LEFT, TOP, BOTTOM] = [2, 90, 202];
+const [LEFT, TOP, BOTTOM] = [2, 99, 202];
 const LIGHT_TEXT = { type: 'text', size: 14, tone: 'plain', isLight: true } as const;
-const DISK: Mark = { type: 'glyph', at: [LEFT + 24, BOTTOM - 25], glyph: 'disk', size: 42 };
-const NORA_AT: Point = [393, 116];
-const WISH: Mark = { type: 'token', at: [296, 116], glyph: 'pizza', text: 'One, please', tail: NORA_AT };
+const DISK: Mark = { type: 'glyph', at: [LEFT + 24, BOTTOM - 21], glyph: 'disk', size: 34 };
+const NORA_AT: Point = [393, 122];
+const WISH: Mark = { type: 'token', at: [296, 122], glyph: 'pizza', text: 'One, please', tail: NORA_AT };
 
 type GetX = (us: Micros) => number;
 
 const formatTime = (us: Micros) => formatStamp({ l: us, c: 0 });
 const getTime = ({ time = ZERO_TIME }: MergedLine) => time;
-const getRowY = (step: number) => 107 + 39 * step;
+const getRowY = (step: number) => 115 + 35 * step;
 const placeLabel = ([x, y]: Point, dx: number) =>
   ({ at: [x + dx, y], align: dx < 0 ? 'end' : 'start' }) as const;
 
@@ -89,7 +89,7 @@ function drawArrow({ mark, history }: SceneRun, cause: MergedLine, line: MergedL
   const [from, to] = [getX(getTime(cause).l), getX(getTime(line).l)];
   const shift = Math.abs(to - from) > STEP_SIZE ? 15 * Math.sign(to - from) : 0;
   // The banknote, in the middle row, is lower than the other drawings.
-  const getReach = ({ step }: MergedLine) => (step === 1 ? 11 : 17 - Math.abs(shift) / 2);
+  const getReach = ({ step }: MergedLine) => (step === 1 ? 10 : 15 - Math.abs(shift) / 2);
   return {
     type: 'arrow',
     at: [from + shift, getRowY(cause.step) + getReach(cause)],
@@ -115,9 +115,9 @@ export const backupScene: Scene = {
   size: [420, 222],
   maxBend: 10,
   place: () => ({
-    shop: placeCircle([60, 65], DIAL_SIZE),
-    payment: placeCircle([210, 65], DIAL_SIZE),
-    kitchen: placeCircle([360, 65], DIAL_SIZE),
+    shop: placeCircle([60, 62], DIAL_SIZE),
+    payment: placeCircle([210, 62], DIAL_SIZE),
+    kitchen: placeCircle([360, 62], DIAL_SIZE),
   }),
 
   draw(run) {
@@ -135,6 +135,8 @@ export const backupScene: Scene = {
     const isHarmed = run.mark(getLineWrites(run.history, lines), null) !== null;
     const [width, height] = [getX(backupUs) - LEFT, BOTTOM + 20 - TOP];
     return [
+      // A rule sets the plot apart, so that its steps don't seem to belong to the clocks above them.
+      { type: 'token', at: [210, TOP - 7], width: 416, height: 3, look: 'tint' },
       {
         type: 'token',
         at: [LEFT + width / 2, TOP + height / 2],
@@ -147,23 +149,23 @@ export const backupScene: Scene = {
       ...(lines[2]?.isInBackup ? [] : [DISK]),
       {
         type: 'text',
-        at: [LEFT + 4, BOTTOM + 11],
+        at: [LEFT + 8, BOTTOM + 10],
         align: 'start',
         size: 14,
         tone: 'stored',
         text: `Backup to ${formatTime(backupUs)}`,
       },
       { type: 'arrow', at: [LEFT, BOTTOM], to: [416, BOTTOM] },
-      { ...LIGHT_TEXT, at: [416, BOTTOM + 11], align: 'end', text: 'timestamp', alt: '' },
+      { ...LIGHT_TEXT, at: [416, BOTTOM + 10], align: 'end', text: 'timestamp', alt: '' },
       ...ticks(fromUs, toUs, 2)
         .filter((us) => getX(us) > AXIS.left + 24)
-        .map((us): Mark => ({ ...LIGHT_TEXT, at: [getX(us), BOTTOM + 11], text: formatTime(us), alt: '' })),
+        .map((us): Mark => ({ ...LIGHT_TEXT, at: [getX(us), BOTTOM + 10], text: formatTime(us), alt: '' })),
       ...run.view.nodes.flatMap(({ id }, step): Mark[] => [
-        ...drawClock(run, id, DIAL_SIZE, DIAL_PERIOD_US, { nameAt: run.at(id, 14, -55) }),
+        ...drawClock(run, id, DIAL_SIZE, DIAL_PERIOD_US, { nameAt: run.at(id, 14, -53) }),
         {
           type: 'glyph',
           node: id,
-          at: run.at(id, -6 - 4 * id.length, -55),
+          at: run.at(id, -6 - 4 * id.length, -53),
           glyph: STEP_GLYPHS[step] ?? 'pizza',
           size: 20,
         },
@@ -171,7 +173,7 @@ export const backupScene: Scene = {
       ...pairs(lines, (cause, line) => drawArrow(run, cause, line, getX)),
       ...lines.flatMap((line) => drawLine(run, line, getX)),
       ...drawMissing(run, lines.length),
-      { type: 'person', at: NORA_AT, name: 'Nora', mood: isHarmed ? 'upset' : 'calm', size: 52 },
+      { type: 'person', at: NORA_AT, name: 'Nora', mood: isHarmed ? 'upset' : 'calm', size: 46 },
       ...(lines.length === 0 && !run.hasEnded ? [WISH] : []),
     ];
   },

@@ -59,25 +59,24 @@ function drawAcceptor(run: SceneRun, acceptor: NodeView, { acceptances }: Consen
       ? { text: `forgot #${forgotten}`, tone: mark(acceptances, 'fault' as const) }
       : guard && { text: guard, isLight: true },
   ].filter((line) => !!line);
-  const pitch = lines.length > 2 ? 13 : 17;
   return [
     { type: 'body', node, tone: 'stored' },
-    { ...text, at: at(node, 0, -25), text: run.getName(node) },
-    { type: 'glyph', node, at: at(node, -42, 6), glyph: 'seat', size: 42 },
+    { ...text, at: at(node, -41, -21), text: run.getName(node) },
+    { type: 'glyph', node, at: at(node, -41, 11), glyph: 'seat', size: 38 },
     ...(accepted
       ? [
           {
             type: 'person',
             node,
-            at: at(node, -42, -1),
+            at: at(node, -41, 4),
             name: accepted.value,
             mood: 'calm',
-            size: 32,
+            size: 30,
           } as const,
         ]
       : []),
     ...lines.map(
-      (line, i): Mark => ({ ...text, at: at(node, 20, 7 + pitch * (i - (lines.length - 1) / 2)), ...line }),
+      (line, i): Mark => ({ ...text, at: at(node, 20, 18 * (i - (lines.length - 1) / 2)), ...line }),
     ),
   ];
 }
@@ -89,7 +88,7 @@ function describeAttempt(
   state: ProposerState | null,
   chosen: readonly string[],
 ): Token | null {
-  if (state?.phase === 'prepare') return { text: 'Is the seat free?', tone: 'plain' };
+  if (state?.phase === 'prepare') return { text: 'Is it free?', tone: 'plain' };
   const reports = run.getRecentEntries(Infinity).flatMap((entry) => {
     if (entry.type !== 'delivered' || entry.to !== node) return [];
     const { kind, body } = asMessage<PaxosMessages>(entry);
@@ -97,7 +96,7 @@ function describeAttempt(
   });
   if (state?.phase === 'accept' && reports.length > 0 && !reports.some(Boolean))
     return {
-      text: 'Free. I’ll take it',
+      text: 'It’s free',
       tone: chosen.some((name) => name !== state.ownValue) ? 'waiting' : 'stored',
     };
   const [text, tone] = describeBallot(run, state) ?? [];
@@ -112,7 +111,7 @@ function drawProposer(run: SceneRun, proposer: NodeView, { chosen }: ConsensusFa
   const request = history.requests.findLast((other) => other.node === node);
   const owner = request?.outcome === 'ok' ? String(request.observation?.value) : null;
   const isOwner = owner === request?.value;
-  const answer: Token = { text: `The seat is ${isOwner ? 'mine' : `${owner}’s`}`, tone: 'ok' };
+  const answer: Token = { text: isOwner ? 'My seat' : `${owner}’s seat`, tone: 'ok' };
   const speech = owner === null ? describeAttempt(run, node, state, chosen) : answer;
   const tone = mark(request, speech?.tone);
   const replies = state?.phase === 'prepare' || state?.phase === 'accept' ? state.responders.length : 0;
@@ -145,7 +144,7 @@ function drawProposer(run: SceneRun, proposer: NodeView, { chosen }: ConsensusFa
       tone,
       size: 15,
       tail: at(node),
-      at: [at(node, isLeft ? -30 : 30)[0], Math.max(15, at(node)[1] - 135)],
+      at: [at(node, isLeft ? -30 : 30)[0], at(node)[1] / 2 - 6],
       align: isLeft ? 'start' : 'end',
     },
   ];
@@ -166,7 +165,7 @@ function drawChosen({ at, mark }: SceneRun, { chosen, acceptances }: ConsensusFa
 }
 
 const PERSON_BODY = { shape: 'none', size: [58, 58] } as const;
-const ACCEPTOR_BODY = { shape: 'database', size: [130, 66] } as const;
+const ACCEPTOR_BODY = { shape: 'box', size: [130, 66] } as const;
 const clusterScene = createPaxosScene(3, ['ann', 'bob']);
 
 /** @param height In stage units. Messages that wait for a tap need about 380. */

@@ -16,7 +16,7 @@ const DIAL_PERIOD_US = 200_000;
 const DIAL_SIZE = 54;
 const CENTRE_X = 212;
 /** The two copies of the order stand side by side, so that their timestamps can be compared. */
-const ROWS = { stamp: 93, plate: 133, value: 167 };
+const ROWS = { stamp: 98, plate: 142, value: 172 };
 
 const getStamps = ({ history }: SceneRun) => getEffects<Stamp>(history, 'stamp');
 const getOwnStamp = (run: SceneRun, replica: string) =>
@@ -55,7 +55,7 @@ function drawCopy(run: SceneRun, node: string, isHeldBack: boolean): Mark[] {
   const label = { type: 'text', node, at: [x, ROWS.value], size: 14 } as const;
   if (!shown)
     return [
-      { ...thing, glyph: 'plate', size: 66 },
+      { ...thing, glyph: 'plate', size: 54 },
       { ...label, text: `empty at ${node}`, isLight: true },
     ];
   const writes = run.history.operations.filter(({ f }) => f === 'write');
@@ -66,22 +66,25 @@ function drawCopy(run: SceneRun, node: string, isHeldBack: boolean): Mark[] {
   const isOwn = shown.call === own?.call;
   const isMisordered = node === 'B' && findWinner(run) === 'A';
   const verdict = describeVerdict(run, node, isOwn);
+  const isBlamed = isOwn && isMisordered;
+  const stampTone = isBlamed ? markWrite(run, shown.call, 'failed') : tone;
+  const line = { type: 'text', node, tone: stampTone, isInverse: isBlamed } as const;
   return [
-    { ...thing, glyph: 'pizza', size: value === 'cancelled' ? 38 : 54 },
-    ...(value === 'cancelled' ? [{ ...thing, glyph: 'no-entry', size: 58 } as const] : []),
+    { ...thing, glyph: 'pizza', size: value === 'cancelled' ? 30 : 42 },
+    ...(value === 'cancelled' ? [{ ...thing, glyph: 'no-entry', size: 44 } as const] : []),
     {
       type: 'token',
       node,
       at: [x, ROWS.stamp],
-      text: `${stamp}${verdict}`,
-      alt: `stamped ${stamp}${verdict}`,
-      size: (stamp + verdict).length > 8 ? 15 : 18,
-      height: 26,
-      tone,
+      width: 92,
+      height: 38,
+      tone: stampTone,
+      look: isBlamed ? 'solid' : 'outline',
       ...(isOwn && { tail: run.at(node) }),
-      ...(isOwn && isMisordered && { tone: markWrite(run, shown.call, 'failed'), look: 'solid' }),
     },
-    { ...label, text: `${value} ${index > 0 ? '2nd' : '1st'}`, tone },
+    { ...line, at: [x, ROWS.stamp - 9], text: 'timestamp', size: 14, isLight: true },
+    { ...line, at: [x, ROWS.stamp + 8], text: `${stamp}${verdict}`, size: 15 },
+    { ...label, text: value, tone },
   ];
 }
 
@@ -118,7 +121,7 @@ function getPin(run: SceneRun) {
 }
 
 function drawClient(run: SceneRun, node: string): Mark[] {
-  const { at, mark, getName } = run;
+  const { at, mark, getName, params } = run;
   const heard = describeWrite(run, node);
   const name = node === 'shop' ? 'Cook' : 'Clerk';
   const marks: Mark[] = [
@@ -127,7 +130,9 @@ function drawClient(run: SceneRun, node: string): Mark[] {
   ];
   if (!heard || heard.write.outcome === 'open') return marks;
   const { startedAt, endedAt, outcome } = heard.write;
-  const text = outcome === 'ok' ? `done in ${formatDuration(Number(endedAt) - startedAt)}` : heard.text;
+  // Only a commit wait or a timestamp server makes the duration worth reading.
+  const isTimed = outcome === 'ok' && (Number(params.commitWaitUs) > 0 || params.timestamps === 'oracle');
+  const text = isTimed ? `done in ${formatDuration(Number(endedAt) - startedAt)}` : heard.text;
   // Never green: a write that is done may still be too slow, or lose.
   const tone = mark(heard.write, outcome === 'ok' ? 'plain' : 'failed');
   return [...marks, { type: 'text', node, at: at(node, 0, 32), text, size: 14, tone, isLight: true }];
