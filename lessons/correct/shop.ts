@@ -11,13 +11,12 @@ export const liveShop = {
     stop: { atUs: 18 * second },
     playbackUsPerSecond: 1500 * ms,
   }),
-  /** Shows a gap in the lamps, while payments go on and no error appears. */
+  /** Shows a gap in the lamps, while no error appears. */
   chart: {
     title: 'Orders',
     stepUs: 800 * ms,
-    max: 6,
+    max: 3,
     series: [
-      { label: 'paid', tone: 'stored', effect: 'charges' },
       { label: 'shipped', tone: 'ok', effect: 'parcels' },
       { label: 'errors', tone: 'failed', outcomes: ['failed'] },
     ],

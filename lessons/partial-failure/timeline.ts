@@ -15,8 +15,10 @@ const missesAnswer = (server: string) => run.has(timeoutOf(server));
 const isSuspect = (server: string) =>
   anyOf(isAccused(server), allOf(not(hasFalseAlarm), missesAnswer(server)));
 
+const isShown = (server: string) => anyOf(isSuspect(server), not(hasMiss));
+
 const questions = SERVERS.map(
-  (to) => ({ on: { type: 'sent', kind: 'question', to }, repeats: 'full', when: [isSuspect(to)] }) as const,
+  (to) => ({ on: { type: 'sent', kind: 'question', to }, repeats: 'full', when: [isShown(to)] }) as const,
 );
 const answers = SERVERS.map(
   (from) =>
@@ -24,7 +26,7 @@ const answers = SERVERS.map(
       on: { type: 'sent', kind: 'answer', from },
       label: '♥',
       repeats: 'full',
-      when: [isSuspect(from)],
+      when: [isShown(from)],
     }) as const,
 );
 const verdicts = [
@@ -66,7 +68,6 @@ const timeline = defineTimeline({
           when: [isSuspect(server)],
         }) as const,
     ),
-    { on: { type: 'sent', kind: 'answer' }, label: '♥', tone: 'ok', when: [not(hasMiss)] },
   ],
 });
 

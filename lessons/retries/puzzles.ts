@@ -87,7 +87,6 @@ export default definePuzzles(
       'Crash the service, and watch what happens after it is back.',
     ],
     scenario: liveScores,
-    // The healthy run has no calls, so the bars alone would leave the chart empty.
     chart: { ...chart, line: { label: 'offline', capacity: 25 } },
     healthy: 'If the scores stop, each phone calls to reconnect. If that fails, it waits 1 s and retries.',
     slider: 'down',

@@ -12,16 +12,15 @@ export const shop = adapt(withoutNodes(scenario, 'train'), {
 
 export const liveShop = {
   scenario: { ...shop, stop: { atUs: 18 * second } },
-  /** Shows whether the answers come back when the fault ends, or only the number of waiting customers grows. */
+  /** Shows whether the answers come back when the fault ends. */
   chart: {
     title: 'Answers',
     stepUs: 2 * second,
-    max: 12,
+    max: 6,
     series: [
       { label: 'thanks', tone: 'ok', outcomes: ['ok'] },
       { label: 'errors', tone: 'failed', outcomes: ['failed'] },
     ],
-    line: { label: 'waiting' },
   },
   slider: 'lost',
   moments: [{ id: 'early', label: 'after 2 s', atUs: 2 * second }],

@@ -57,6 +57,7 @@ function listBars({ series, stepUs }: Chart, history: RunHistory, startUs: Micro
 }
 
 function listBacklog({ requests }: RunHistory, startUs: Micros): ChartData['line'] {
+  if (requests.length === 0) return [];
   const changes = requests.flatMap(({ startedAt, endedAt }) => [
     { at: startedAt, by: 1 },
     ...(endedAt === null ? [] : [{ at: endedAt, by: -1 }]),

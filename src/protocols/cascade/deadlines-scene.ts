@@ -22,7 +22,7 @@ const REQUESTS_PER_TILE = 10;
 /** The oldest request is on the right. The belt is as long as the queue may get. */
 const BELT = { right: 340, y: 156, pitch: 30 };
 const ROWS = { labels: 85, users: 109, tiles: 138, footer: 172 };
-/** How long a finished request stays at the end of the belt, which would otherwise flicker. */
+/** How long a finished request stays at the database, which would otherwise flicker. */
 const LINGER_US = 150 * ms;
 const CROWD = ['Alice', 'Bob', 'Nora'];
 /** By their place on the belt. */
@@ -59,7 +59,6 @@ function drawUsers(run: SceneRun): Mark[] {
   const percent = toPercent(served, calls.length);
   const tone = percent === 100 ? 'ok' : run.mark(unserved, 'failed' as const);
   const share = calls.length > 0 ? `${percent} % served` : 'no answers';
-  const late = getNodeState<ClientState>(view.nodes[0])?.lateReplies ?? 0;
   const { userTimeoutUs } = getRunParams<CascadeParams>(view);
   return [
     ...CROWD.map(
@@ -76,6 +75,14 @@ function drawUsers(run: SceneRun): Mark[] {
     ...(calls.length > 0 || run.now > second
       ? [drawText('users', at('users', 0, 31), share, { size: 16, tone })]
       : []),
+  ];
+}
+
+/** Draws the answers that came after their users had left, once there are any. */
+function drawBin({ at, view }: SceneRun): Mark[] {
+  const late = getNodeState<ClientState>(view.nodes[0])?.lateReplies ?? 0;
+  if (late === 0) return [];
+  return [
     {
       type: 'dots',
       at: at('users', 78, 32),
@@ -85,12 +92,7 @@ function drawUsers(run: SceneRun): Mark[] {
       rows: { length: 3, step: [5, -8.5] },
     },
     { type: 'glyph', at: at('users', 88, 37), glyph: 'bin', size: 38 },
-    drawText(undefined, at('users', 109, 30), formatCount(late, 'late answer'), {
-      size: 15,
-      align: 'start',
-      isLight: late === 0,
-      tone: late === 0 ? 'plain' : undefined,
-    }),
+    drawText(undefined, at('users', 109, 30), formatCount(late, 'late answer'), { size: 15, align: 'start' }),
   ];
 }
 
@@ -129,7 +131,17 @@ function drawQueue({ view }: SceneRun): Mark[] {
   const width = BELT.pitch * (Math.ceil(queueCapacity / REQUESTS_PER_TILE) + 1);
   const age = waitedUs >= 100 * ms ? `, oldest ${(waitedUs / second).toFixed(1)} s` : '';
   return [
-    ...drawConveyor(node, [BELT.right - width, BELT.y], width),
+    ...(queueCapacity > 0 ? drawConveyor(node, [BELT.right - width, BELT.y], width - BELT.pitch) : []),
+    // The request that is being worked on has left the queue, so it stands on a ledge of the database.
+    {
+      type: 'token',
+      node,
+      at: [BELT.right - BELT.pitch, BELT.y],
+      align: 'start',
+      width: BELT.pitch + 6,
+      height: 10,
+      tone: 'stored',
+    },
     // Free places, so that no flag stands where the users and their requests will be.
     {
       type: 'dots',
@@ -202,6 +214,7 @@ export const deadlinesScene: Scene = {
 
   draw: (run) => [
     ...drawUsers(run),
+    ...drawBin(run),
     { type: 'glyph', node: 'web', at: run.at('web', 0, -8), glyph: 'browser', size: 25 },
     drawText('web', run.at('web', 0, 13), 'Web', { size: 15 }),
     ...drawDatabase(run),

@@ -11,7 +11,7 @@ import type { CheckoutParams } from './params';
 import type { CheckoutDisk, Order } from './types';
 
 /** With more customers than columns, several share one. */
-export const SHELF = { left: 3, width: 414, columns: 30, coinY: 157, parcelY: 173, labelY: 197 };
+export const SHELF = { left: 3, width: 414, columns: 30, coinY: 160, parcelY: 174, labelY: 197 };
 const PITCH = SHELF.width / SHELF.columns;
 
 /** Twice a normal charge. Only a longer wait is drawn, so that a healthy shop doesn't flicker. */
@@ -44,7 +44,7 @@ export function drawPurchases({ view }: SceneRun): QueueMark[] {
     charges.filter(({ from }) => !shipped.has(from)),
   );
   const draw = (glyph: 'coin' | 'parcel', xs: readonly number[], y: number) =>
-    xs.map((x): QueueMark => ({ type: 'glyph', at: [x, y], glyph, size: 16 }));
+    xs.map((x): QueueMark => ({ type: 'glyph', at: [x, y], glyph, size: 13 }));
   return [
     ...draw('coin', listColumns(view, charges), SHELF.coinY),
     ...draw(
@@ -76,7 +76,7 @@ export function drawShelf(run: SceneRun, report: Report): Mark[] {
         type: 'token',
         at: [x, y],
         width: PITCH + 2,
-        height: 20,
+        height: 16,
         look: 'solid',
         tone: run.mark(effects, 'failed' as const),
       }),
@@ -84,13 +84,13 @@ export function drawShelf(run: SceneRun, report: Report): Mark[] {
   return [
     {
       type: 'token',
-      at: [SHELF.left, SHELF.parcelY + 11],
+      at: [SHELF.left, SHELF.parcelY + 10],
       align: 'start',
       width: SHELF.width,
       height: 5,
       look: 'solid',
     },
-    ...drawGround(wrongCharges, SHELF.coinY - 2),
+    ...drawGround(wrongCharges, SHELF.coinY - 1),
     ...drawGround(repeatedParcels, SHELF.parcelY),
     ...getColumns(unshipped).map(
       (x): Mark => ({
@@ -104,7 +104,7 @@ export function drawShelf(run: SceneRun, report: Report): Mark[] {
     // Free places, so that no flag stands where the coins and parcels will be.
     {
       type: 'dots',
-      at: [SHELF.left + 15, SHELF.coinY + 8],
+      at: [SHELF.left + 15, SHELF.coinY + 5],
       items: [null, null],
       size: 30,
       step: [SHELF.width - 30, 0],

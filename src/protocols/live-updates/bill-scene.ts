@@ -27,10 +27,10 @@ const MAX_POLL_INTERVAL_US = 600 * second;
 const TABLE_Y = 207;
 const LABEL_Y = 221;
 /** A page in the heap stands for this many messages, and a coin for what they cost at their usual size. */
-const MESSAGES_PER_PAGE = 4;
+const MESSAGES_PER_PAGE = 7;
 const DOLLARS_PER_MESSAGE = 1.8;
 /** The places of a heap, from left to right, so that it is a pyramid as it grows. Row 0 is on the table. */
-const HEAP = [0, 1, 2, 3, 4, 5].flatMap((column) =>
+const HEAP = [0, 1, 2, 3].flatMap((column) =>
   [0, 1, 2].slice(0, column + 1).map((row) => ({ x: column - row / 2, row })),
 );
 
@@ -41,7 +41,7 @@ function getStatusGlyph(status: string): GlyphName {
   return status === 'at the door' ? 'pizza' : 'car';
 }
 
-function drawPhone(run: SceneRun, { reports, hasEnded, isOverwritten, news, late }: BillFacts): Mark[] {
+function drawPhone(run: SceneRun, { reports, hasEnded, isOverwritten }: BillFacts): Mark[] {
   const { at, mark, view } = run;
   const { delivery, pollIntervalUs } = getRunParams<UpdateParams>(view);
   const node = getNode(run, 'phone');
@@ -69,15 +69,6 @@ function drawPhone(run: SceneRun, { reports, hasEnded, isOverwritten, news, late
       at: at('phone', 0, 60),
       size: 15,
       text: `asks every ${pollIntervalUs / second} s`,
-    });
-  if (hasEnded && late > 0 && news > 0 && unseen.length === 0)
-    marks.push({
-      type: 'text',
-      at: at('phone', 84, 77),
-      align: 'end',
-      size: 15,
-      text: `up to ${late} s late`,
-      isLight: true,
     });
   return marks.map((own) => ({ ...own, node: 'phone' }));
 }
@@ -125,20 +116,20 @@ function drawCourier({ at }: SceneRun, { reports }: BillFacts): Mark[] {
 function drawHeap(glyph: GlyphName, count: number, centreX: number, size: number): Mark[] {
   const places = HEAP.slice(0, Math.ceil(count)).toSorted((a, b) => b.row - a.row);
   const getPlace = ({ x, row }: (typeof HEAP)[number]): Point => [
-    centreX + 0.6 * size * (x - 2.5),
+    centreX + 0.6 * size * (x - 1.5),
     TABLE_Y - size * (0.48 + 0.38 * row),
   ];
   return places.map((place) => ({ type: 'glyph', at: getPlace(place), glyph, size }));
 }
 
 /** Draws what the shop has paid, and beside it what Nora has got for that. */
-function drawBill({ dollars, messages, receipts }: BillFacts): Mark[] {
+function drawBill({ dollars, messages, receipts, late }: BillFacts): Mark[] {
   const count = (kind: (typeof receipts)[number]) => receipts.filter((other) => other === kind).length;
   const [repeats, news, missing] = [count('repeat'), count('news'), count('missing')];
   const areTiny = dollars < (messages * DOLLARS_PER_MESSAGE) / 4;
   const marks: Mark[] = [
     { type: 'token', at: [210, TABLE_Y + 2], width: 414, height: 5, look: 'solid' },
-    ...drawHeap('coin', dollars / (MESSAGES_PER_PAGE * DOLLARS_PER_MESSAGE), 76, areTiny ? 20 : 33),
+    ...drawHeap('coin', dollars / (MESSAGES_PER_PAGE * DOLLARS_PER_MESSAGE), 56, areTiny ? 20 : 33),
     { type: 'text', at: [6, LABEL_Y + 1], align: 'start', size: 19, text: `Bill: ${formatDollars(dollars)}` },
     ...drawHeap('document', repeats / MESSAGES_PER_PAGE, 226, areTiny ? 18 : 33),
     {
@@ -169,16 +160,8 @@ function drawBill({ dollars, messages, receipts }: BillFacts): Mark[] {
       align: 'end',
       size: 15,
       text: `${news} with news`,
+      alt: late > 0 ? `${news} with news, up to ${late} s late` : undefined,
       tone: 'ok',
-    });
-  if (messages > 1 && Math.abs(dollars - messages * DOLLARS_PER_MESSAGE) < 0.01)
-    marks.push({
-      type: 'text',
-      at: [52, TABLE_Y - 67],
-      align: 'start',
-      size: 15,
-      text: `${messages} × ${formatDollars(DOLLARS_PER_MESSAGE)}`,
-      isLight: true,
     });
   if (missing > 0)
     marks.push({

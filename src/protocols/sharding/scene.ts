@@ -261,9 +261,6 @@ const GAUGE = { left: 48, y: 12, height: 12, unitsPerComment: 1.1, maxRate: 100 
 const LIMIT_WIDTH = GAUGE.unitsPerComment * WRITES_PER_SECOND;
 const CROWD = ['Ann', 'Ben', 'Cleo', 'Leo'];
 
-const getRowQueue = ({ at }: SceneRun, node: string) =>
-  ({ type: 'dots', at: at(node, -25, 14), size: 9, step: [10, 0] }) as const;
-
 /** Draws the comments per second that a shard gets against what it can write, with the viral video's share last. */
 function drawGauge({ at }: SceneRun, node: string, rate: number, viralRate: number): Mark[] {
   const getX = (value: number) => GAUGE.left + GAUGE.unitsPerComment * Math.min(value, GAUGE.maxRate);
@@ -310,22 +307,16 @@ function drawVideos({ at, view, params }: SceneRun, node: string, index: number)
   });
 }
 
-/** Draws a shard with its queue, and beside it its videos and its load. */
+/** Draws a shard, and beside it its videos and its load. */
 function drawRow(run: SceneRun, node: string, index: number, rate: number, viralRate: number): Mark[] {
   const { at, view, history } = run;
-  const name = drawText(node, at(node, 0, -1), run.getName(node), { size: 15 });
+  const name = drawText(node, at(node, 0, 2), run.getName(node), { size: 15 });
   if (index >= countShards(view))
     return [name, drawNote(node, at(node, GAUGE.left, 0), 'spare', { align: 'start' })];
   const rejected = getEffects(history, REJECTION_EFFECT).filter((effect) => effect.node === node).length;
   return [
     ...(rate > WRITES_PER_SECOND ? [{ type: 'body', node, tone: 'failed' } as const] : []),
-    name,
-    {
-      ...getRowQueue(run, node),
-      node,
-      items: Array.from({ length: QUEUE_CAPACITY }, () => ({ look: 'tint' })),
-      alt: rejected > 0 ? `${rejected} rejected` : '',
-    },
+    rejected > 0 ? { ...name, alt: `${run.getName(node)}, ${rejected} rejected` } : name,
     ...drawVideos(run, node, index),
     ...drawGauge(run, node, rate, viralRate),
   ];
@@ -399,7 +390,10 @@ export const compactShardsScene: Scene = {
   },
   drawQueues: (run) =>
     getRoleNodes(run.view, 'shard').map((shard) => ({
-      ...getRowQueue(run, shard.id),
+      type: 'dots',
+      at: run.at(shard.id, -25, 15),
+      size: 9,
+      step: [10, 0],
       items: listQueue(shard),
     })),
 };

@@ -58,6 +58,16 @@ test('has a count beside its axis, even before there are bars', async () => {
   expect(Number(page.get('[data-part=run-chart] line + text').textContent)).toBeGreaterThan(0);
 });
 
+test('has a key only for the series that have bars', async () => {
+  const first = createTry(1, { atUs: 0 });
+  page = render(<Host first={first} />);
+  await act(vi.dynamicImportSettled);
+  const getKeyClass = () => page.get('[data-part=run-chart] span[data-shade="0"]').className;
+  expect(getKeyClass()).toContain('unused');
+  act(() => first.player.seek(3_000_000));
+  expect(getKeyClass()).not.toContain('unused');
+});
+
 test('compares with the last finished try, and not with a stop of a held slider', async () => {
   page = render(<Host first={createTry(1)} />);
   await act(vi.dynamicImportSettled);

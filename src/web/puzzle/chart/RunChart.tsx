@@ -74,6 +74,7 @@ export const RunChart = memo(function RunChart(props: RunChartProps) {
     return getChartData(chart, history ?? player.history(), tryStartUs, end?.records, metrics);
   }, [chart, player, source]);
   const previous = usePreviousBars(data.bars, props);
+  const hasBars = (series: number) => data.bars.some(({ counts }) => counts[series]);
   const ChartDrawing = lazyDrawing.useComponent();
   return (
     <div className={styles.chart} data-part="run-chart">
@@ -85,7 +86,11 @@ export const RunChart = memo(function RunChart(props: RunChartProps) {
           )}
         </b>
         {chart.series.map(({ label }, i) => (
-          <span key={label} className={getSeriesClass(chart, i)} data-shade={i}>
+          <span
+            key={label}
+            className={cx(getSeriesClass(chart, i), !hasBars(i) && styles.unused)}
+            data-shade={i}
+          >
             {label}
           </span>
         ))}
