@@ -152,7 +152,7 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'No phone waited more than 8 s, so all came back soon after the service. The price: more calls during the outage.',
+              'No phone waited over 8 s, so all came back soon. The price: more calls during the outage.',
               isAllBack,
               run.counts('seconds', { atMost: 27 }),
               run.counts('callsWhileDown', { atLeast: 430 }),
