@@ -185,7 +185,7 @@ test('cuts a second link, although the first cut’s Repair stands beside it', a
     const { x, y } = await getCentre(linkTarget(getByPart(page, 'panel'), friend, 'Cem'));
     await page.mouse.click(x, y);
   }
-  await expect(getByPart(page, 'fault-bar')).toHaveText(['Ann–Cem cut', 'Bob–Cem cut']);
+  await expect(getByPart(page, 'fault-bar')).toHaveText('Cem cut off');
 });
 
 test('Continue needs no download', async ({ page }) => {

@@ -142,7 +142,7 @@ export default defineSandbox({
         breaks: [
           {
             ...say(
-              'The service was back, but {offline} phones didn’t know. Their waits had grown so long that they hadn’t called again.',
+              'The service was back, but {offline} phones were still in their long waits.',
               run.counts('offline', { atLeast: 2 }),
               not(isDown),
             ),
