@@ -42,7 +42,8 @@ function drawPointer(): void {
 /** Runs in the page. CSS animations ignore Playwright's clock. */
 function advanceAnimations(elapsedMs: number): void {
   for (const animation of document.getAnimations()) {
-    if (animation.playState === 'finished') continue;
+    // One that follows the scroll position has no time.
+    if (animation.playState === 'finished' || animation.timeline !== document.timeline) continue;
     const timeMs = (animation.playState === 'paused' ? Number(animation.currentTime) : 0) + elapsedMs;
     animation.pause();
     animation.currentTime = timeMs;
@@ -105,8 +106,8 @@ async function recordLesson(page: Page): Promise<Buffer[]> {
   }
 
   await wait(1200);
-  await dragHead(40, 'Not yet');
-  await dragHead(150, 'You win');
+  await dragHead(60, 'Not yet');
+  await dragHead(260, 'You win');
   return frames;
 }
 

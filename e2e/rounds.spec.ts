@@ -21,8 +21,10 @@ test('the keyboard wins a round, which outlasts a reload, and leads to the quiz 
   const crash = frame.getByRole('slider', { name: 'S1 down: start' });
   await expect(async () => {
     await crash.press('ArrowLeft');
-    await expect(feedback(frame)).toContainText('You broke it', { timeout: 300 });
+    // Without reduced motion, the verdict waits until the attack has played.
+    await expect(frame).toContainText(/You broke it|Your attack works/, { timeout: 1000 });
   }).toPass({ intervals: [0] });
+  await expect(feedback(frame)).toContainText('You broke it');
   await frame.getByRole('switch').press('Space');
   await expect(feedback(frame)).toContainText('found its vote for S2 on its disk');
 
