@@ -80,15 +80,20 @@ test('a mouse crashes, partitions, delays and drops', { tag: ['@slow', '@firefox
   await expect(stageText(lab)).toContainText('browser–payment: cut');
   await undoFault(lab);
 
+  // Pressing a button may have scrolled the page.
+  const clickLink = async () => {
+    const { x, y } = await getLinkCentre(lab);
+    await page.mouse.click(x, y);
+  };
   await button(lab, 'Delay').click();
-  await page.mouse.click(link.x, link.y);
+  await clickLink();
   await page.keyboard.press('Escape');
   await expectOutcome(lab, TOO_LATE);
   await expect(stageText(lab)).toContainText(/browser–payment: \+\d/);
   await undoFault(lab);
 
   await scrubTo(lab, HALFWAY_MS);
-  await page.mouse.click(link.x, link.y);
+  await clickLink();
   await expectOutcome(lab, NOT_CHARGED);
   await expect(faultBars(lab)).toHaveText(/ dropped$/);
 });
