@@ -12,6 +12,36 @@ test.describe('WebKit', { tag: '@webkit' }, () => {
   test('a learner finishes the lesson on CAP', ({ baseURL }) =>
     withWebKitPage((page) => finishCapLesson(page, baseURL as string)));
 
+  test('each kind of the tour’s screens leads on', ({ baseURL }) =>
+    withWebKitPage(async (page) => {
+      const goOn = async (title: string) => {
+        await click(page, '[data-part=next]');
+        await expectText(page, 'h1', title);
+      };
+      const open = async (id: string) => {
+        await page.goto(`${baseURL}tour/${id}`);
+        await expectText(page, 'html[data-hydrated]');
+      };
+      await open('');
+      for (const label of ['Pay $10', 'Pay again', 'Could I have known?']) await click(page, 'button', label);
+      await goOn('Distributed systems in');
+      await goOn('pay twice');
+      for (const move of ['deliver charge 1', 'wait', 'deliver charge 2'])
+        await click(page, `[data-move^="${move}"]`);
+      await goOn('Silence');
+      await open('pizzas/');
+      await click(page, 'button', 'Open the shop');
+      await click(page, 'label', 'Safe key');
+      await goOn('Retry, but make it safe');
+      await goOn('Hungry in Sydney');
+      await click(page, 'button', 'Latency is zero');
+      await goOn('Dinner for nine');
+      await open('fix-the-shop/');
+      await click(page, 'label', 'Retry budget');
+      await goOn('To recover');
+      await goOn('on one page');
+    }));
+
   test('a resting mouse drags an arrow’s head', ({ baseURL }) =>
     withWebKitPage(async (page) => {
       await page.goto(`${baseURL}play/pay-in-silence/`);

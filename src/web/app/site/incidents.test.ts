@@ -19,7 +19,7 @@ test('a miss says what you would have seen, and only the first attempt ever is s
     'Not this one. You would have seen a message that was sent, but never arrived. Here every request gets its answer.',
   ]);
   clickButtons(HOMOGENEOUS);
-  expect(readParts('feedback')[0]).toMatch(/^Close\./);
+  expect(readParts('feedback')[0]).toMatch(/^Almost\./);
   clickButtons(LATENCY);
   expect(readParts('headline')).toEqual(['Right We believed “Latency is zero”.']);
   await expect.poll(listResults).toEqual([false]);
