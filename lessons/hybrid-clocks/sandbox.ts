@@ -120,7 +120,7 @@ export default defineSandbox({
     },
   ],
   guarantee: {
-    text: 'Consistent backup, timestamps within 200 ms',
+    text: 'Backup is whole, times within 200 ms',
     keptIf: not(anyOf(isBroken, isInaccurate)),
     failures: [
       { ...say('The backup had a payment without its order', isBroken), reaction: paidOnly.reaction },
