@@ -123,7 +123,7 @@ export default defineSandbox({
     text: 'Backup is whole, times within 200 ms',
     keptIf: not(anyOf(isBroken, isInaccurate)),
     failures: [
-      { ...say('The backup had a payment without its order', isBroken), reaction: paidOnly.reaction },
+      { ...say('Backup: a payment without its order', isBroken), reaction: paidOnly.reaction },
       say('A timestamp was {errorMs} ms too early'),
     ],
   },
