@@ -14,6 +14,7 @@ import type { ClockDisk, ClockMessages } from './types';
 const DIAL_PERIOD_US = 1_400_000;
 const DIAL_SIZE = 42;
 const STEP_SIZE = 28;
+const ARROW_INSET = 15;
 const STEP_GLYPHS: readonly GlyphName[] = ['receipt', 'banknote', 'pizza'];
 /** These times stand at these places, which leaves room for labels. Times beyond them shrink the scale. */
 const AXIS = { fromUs: 940_000, toUs: 1_340_000, left: 108, right: 264 };
@@ -87,7 +88,8 @@ function drawLine({ mark, history }: SceneRun, line: MergedLine, getX: GetX): Ma
 /** Joins a step to its cause. The arrow points backwards if the step has the earlier timestamp. */
 function drawArrow({ mark, history }: SceneRun, cause: MergedLine, line: MergedLine, getX: GetX): Mark {
   const [from, to] = [getX(getTime(cause).l), getX(getTime(line).l)];
-  const shift = Math.abs(to - from) > STEP_SIZE ? 15 * Math.sign(to - from) : 0;
+  // Both ends move inwards, but never past each other.
+  const shift = Math.abs(to - from) > 2 * ARROW_INSET ? ARROW_INSET * Math.sign(to - from) : 0;
   // The banknote, in the middle row, is lower than the other drawings.
   const getReach = ({ step }: MergedLine) => (step === 1 ? 10 : 15 - Math.abs(shift) / 2);
   return {
