@@ -10,7 +10,7 @@ import { lessons } from '#/course/results/lesson-results.fixture';
 import { textWidth } from '#/engine/text-metrics';
 import { layOutAxis } from './draw-axis';
 import { FONT_SIZE, layOutLanes } from './draw-lanes';
-import { findMisplacedLabels, findMissingLabels } from './find-lane-defects.fixture';
+import { findMisplacedCrosses, findMisplacedLabels, findMissingLabels } from './find-lane-defects.fixture';
 
 /** The timeline's width, and the height of its lanes, on a low laptop and on a phone. */
 const SIZES = [
@@ -65,6 +65,7 @@ describe.each(systems)('the lanes of $name', ({ system, module, solution }) => {
     for (const { title, diagram, plot, layout } of [[], winning].flatMap((moves) => layOut(moves))) {
       expect(findMissingLabels(layout, diagram, plot), title).toEqual([]);
       expect(findMisplacedLabels(layout, plot), title).toEqual([]);
+      expect(findMisplacedCrosses(layout), title).toEqual([]);
     }
   });
 
@@ -72,8 +73,10 @@ describe.each(systems)('the lanes of $name', ({ system, module, solution }) => {
     const moved = listSpanTries(system, module, winning, 'sample').all.filter((_, i) => i % STRIDE === 0);
     const late = addLateMessages(system, module, winning);
     const crowded = moved.map((moves, i) => addMoves(moves, late[i % late.length] ?? winning));
-    for (const { title, plot, layout } of crowded.flatMap((moves) => layOut(moves, FURTHER_ROWS_HEIGHT)))
+    for (const { title, plot, layout } of crowded.flatMap((moves) => layOut(moves, FURTHER_ROWS_HEIGHT))) {
       expect(findMisplacedLabels(layout, plot), title).toEqual([]);
+      expect(findMisplacedCrosses(layout), title).toEqual([]);
+    }
   });
 
   test('have a number besides 0 on their axis, wherever the playhead is', () => {

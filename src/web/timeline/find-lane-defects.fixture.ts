@@ -10,6 +10,8 @@ import type { LaneLayout, Plot } from './draw-lanes';
 
 /** In the drawing's units. Lines are measured at points this far apart. */
 const STEP = 1;
+/** A line through this much of a cross seems to be crossed out. */
+const CROSS_MIDDLE: Point = [5, 5];
 
 const listPaths = (shapes: readonly Shape[]): Extract<Shape, { type: 'path' }>[] =>
   shapes.flatMap((shape) => {
@@ -89,6 +91,17 @@ export function findMisplacedLabels({ labels, arrows, drawEvents, drawProgress }
     };
     return Object.entries(defects).flatMap(([defect, isFound]) => (isFound ? `“${text}” ${defect}` : []));
   });
+}
+
+/** Lists the crosses that lie on a message which arrives, so that it looks lost. Faint repeats don't count. */
+export function findMisplacedCrosses({ arrows }: LaneLayout): string[] {
+  const lost = arrows.filter(({ arrow: { fate } }) => fate === 'lost' || fate === 'receiver down');
+  const others = arrows.filter((one) => !lost.includes(one) && one.arrow.weight !== 'repeat');
+  return lost.flatMap(({ arrow, segment: [, at] }) =>
+    others
+      .filter(({ segment }) => getLeastGap({ at, size: CROSS_MIDDLE }, [segment], 0) === 0)
+      .map((other) => `the cross of “${arrow.noun}” lies on “${other.arrow.noun}”`),
+  );
 }
 
 /** Lists what a sentence may name, but has no label: any mark, and the words of bars and of deciding or lost messages. */
