@@ -1,6 +1,6 @@
 /** Finds what covers what on a lesson's stages, and what can't be read in a frame that stands still. */
 
-import { cross, least, range } from 'd3-array';
+import { cross, range } from 'd3-array';
 import { startBreak } from '#/course/puzzles/break';
 import { loadSandboxes } from '#/course/puzzles/course-puzzles.fixture';
 import { getTrialVariant, isAttack, listDefences, startAttack } from '#/course/puzzles/defend';
@@ -25,11 +25,17 @@ import type { FinishedRun } from '#/engine/runs/finished-run';
 import type { RunSetup } from '#/engine/runs/record-run';
 import { sample } from '#/engine/sim/testing/sample.fixture';
 import { getDistanceToSegment, move } from '#/web/drawing/geometry';
-import { type Box, getNearestPoint, getOverlap } from '#/web/drawing/place-labels';
+import { type Box, getBoxGap, getNearestPoint, getOverlap } from '#/web/drawing/place-labels';
 import { group } from '#/web/drawing/shapes';
 import { nullTicker, Player } from '#/web/player';
 import { describeMark } from '#/web/stage/marks/draw-marks';
-import { getMarkBox, hasTimer, listBodyBoxes, TIMER_REACH } from '#/web/stage/marks/mark-boxes';
+import {
+  getMarkBox,
+  hasTimer,
+  listBodyBoxes,
+  listTextBoxes,
+  TIMER_REACH,
+} from '#/web/stage/marks/mark-boxes';
 import { placeTags } from '#/web/stage/marks/place-tags';
 import { getGap } from '#/web/stage/model/find-cracks';
 import { createStageModel, type StageModel } from '#/web/stage/model/stage-model';
@@ -49,6 +55,8 @@ const SCREENS: readonly { readonly name: string; readonly layout: Layout; readon
 ];
 /** Boxes have empty corners, so they may graze each other by this many stage units. */
 const TOLERANCE = 4;
+/** By this many stage units, one thing is clearly nearer than another. */
+const CLEAR_LEAD = 8;
 
 /** Runs under load are slow to simulate, and have no single messages to follow. */
 const getSampleSizes = ({ meter }: ProtocolModule) =>
@@ -214,6 +222,21 @@ function* listSandboxFrames(loaded: LoadedSandbox): Generator<Frame> {
 
 const shrink = ({ at, size }: Box): Box => ({ at, size: move(size, [-TOLERANCE, -TOLERANCE]) });
 
+/** A flag is nearest to its own node, and clearly so unless it is pinned to that or stands at one of its texts. */
+function findStrayFlags(model: StageModel): string[] {
+  return placeTags(model).flatMap((tag) => {
+    const own = model.nodes.find(({ id }) => id === tag.node);
+    if (!own) return [];
+    const getFlagGap = ({ place }: typeof own) => getGap(place, getNearestPoint(tag, place.at));
+    const ownTexts = listTextBoxes(model.marks.filter(({ node }) => node === own.id));
+    const isTied = tag.pin !== undefined || ownTexts.some((text) => getBoxGap(tag, text) < TOLERANCE);
+    const minGap = getFlagGap(own) + (isTied ? 0 : CLEAR_LEAD);
+    return model.nodes
+      .filter((other) => other !== own && getFlagGap(other) < minGap)
+      .map(({ id }) => `the flag of ${own.id} stands beside ${id}`);
+  });
+}
+
 function findFrameOverlaps({ screen, model, boxes, piles, reaction, still }: Frame): string[] {
   const scale = getScale(screen, model);
   const speech = drawResult(
@@ -243,12 +266,7 @@ function findFrameOverlaps({ screen, model, boxes, piles, reaction, still }: Fra
         .filter((other) => getOverlap(shrink(box), shrink(other)) > 0)
         .map((other) => `${box.name} covers ${other.name}`),
     ),
-    ...placeTags(model).flatMap((tag) => {
-      const nearest = least(model.nodes, ({ place }) => getGap(place, getNearestPoint(tag, place.at)));
-      return tag.node && tag.node !== nearest?.id
-        ? `the flag of ${tag.node} stands beside ${nearest?.id}`
-        : [];
-    }),
+    ...findStrayFlags(model),
     ...piles
       .filter(({ at, way }) => getDistanceToSegment(at, way) > RING_SIZE / 2)
       .map(({ token }) => `held “${token.text ?? token.glyph}” is off its wire`),

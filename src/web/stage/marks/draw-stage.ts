@@ -5,8 +5,10 @@ import type { Point } from '#/engine/contracts';
 import { interpolate, type Segment } from '#/web/drawing/geometry';
 import { type Box, crosses, grow, sumOverlaps } from '#/web/drawing/place-labels';
 import {
+  circlePath,
   curvePath,
   fadeDrawings,
+  group,
   listZigzagPoints,
   path,
   polylinePath,
@@ -16,11 +18,12 @@ import { joins, type StageLink, type StageModel } from '../model/stage-model';
 import { drawTimerTrack } from '../motion/draw-timers-and-dials';
 import { drawBody, drawFlag, drawMark, drawTag, type PlacedMark } from './draw-marks';
 import { listTextBoxes } from './mark-boxes';
-import { placeTags } from './place-tags';
+import { placeTags, type Tag } from './place-tags';
 
 const FADED_OPACITY = 0.42;
 /** How finely each stroke of a crack is divided, where it has to make way. */
 const CRACK_STEPS = 6;
+const PIN_RADIUS = 4;
 
 function drawLink({ segment, bend, isCut, isLossy, delayUs }: StageLink, isIdle: boolean): Shape {
   const curve = curvePath(segment, bend);
@@ -109,6 +112,16 @@ export function drawStyledMark({ mark, isDown }: StyledMark): readonly Shape[] {
   return fadeDrawings(drawMark(isFilled ? { ...mark, look: 'outline' } : mark), FADED_OPACITY);
 }
 
+/** Draws a tag's leader line. That of a node's flag has the flag's colour and ends in a dot, unlike a link. */
+function drawTie({ leader, pin, look }: Tag): readonly Shape[] {
+  if (!pin) return leader ? [path(polylinePath(leader), { stroke: '--edge', width: 1 })] : [];
+  const colour = look === 'plain' ? '--ink-3' : '--plum';
+  return [
+    ...(leader ? [path(polylinePath(leader), { stroke: colour, width: 2 })] : []),
+    group(pin, [path(circlePath([0, 0], PIN_RADIUS), { fill: colour })]),
+  ];
+}
+
 /**
  * Draws the flags of faults, and the lines that lead to them.
  * @param isRepairable Draws a Repair button on each crack.
@@ -116,9 +129,7 @@ export function drawStyledMark({ mark, isDown }: StyledMark): readonly Shape[] {
 export function drawTags(model: StageModel, isRepairable: boolean): readonly Shape[] {
   const shown = placeTags(model).filter(({ look }) => isRepairable || look !== 'button');
   return [
-    ...shown.flatMap(({ leader }) =>
-      leader ? path(polylinePath(leader), { stroke: '--edge', width: 1 }) : [],
-    ),
+    ...shown.flatMap(drawTie),
     ...shown.map(({ text, at, look }) =>
       look === 'button' ? drawTag(text, at, 'plum') : drawFlag(text, at, look),
     ),

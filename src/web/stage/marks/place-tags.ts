@@ -19,6 +19,7 @@ import {
   type Box,
   crosses,
   getBoxBeside,
+  getBoxGap,
   getNearestPoint,
   getOverlap,
   grow,
@@ -49,6 +50,8 @@ const GRAZE: Point = [-4, -3];
 const MARGIN = 3;
 /** And this far from the nodes that it isn't about. */
 const NODE_MARGIN = 10;
+/** A flag that is further from its node has a leader line. */
+const MAX_TOUCHING_GAP = 3;
 const SIDES: readonly Point[] = [
   [0, -1],
   [0, 1],
@@ -71,6 +74,8 @@ export interface Tag extends Box {
   readonly node?: string;
   /** From its link, or from its node or crack if it doesn't touch that, to its edge. */
   readonly leader?: Segment | undefined;
+  /** Where it, or its leader line, meets its node. Undefined if that line would cross a text. */
+  readonly pin?: Point | undefined;
 }
 
 const isShown = ({ isQuiet, delayUs }: StageLink) => !isQuiet || delayUs > 0;
@@ -168,8 +173,8 @@ interface Target {
   readonly usualPlaces: readonly Point[];
   /** Returns where a line to the tag starts, if it needs one. */
   readonly getAnchor?: (box: Box) => Point | undefined;
-  /** Excludes places that would mislead. */
-  readonly isAllowed?: (box: Box) => boolean;
+  /** Excludes places that would mislead. `isLoose` says that the tag would have to do without its line there. */
+  readonly isAllowed?: (box: Box, isLoose?: boolean) => boolean;
 }
 
 /**
@@ -211,7 +216,7 @@ function findPlace(
     const grazed = graze(box);
     return obstacles.every((other) => getOverlap(grazed, other) === 0) && !crossesText(withLeader(box));
   }
-  const places = usualPlaces.map(toBox).filter(isAllowed);
+  const places = usualPlaces.map(toBox).filter((box) => isAllowed(box));
   // A flag may touch its own node.
   const neighbours = [...taken, ...sceneBoxes.filter(({ at }) => at !== target)];
   const free =
@@ -232,11 +237,19 @@ function findPlace(
     const coveredWires = sumOverlaps(graze(box), wires);
     if (coveredWires > 0) cost += COSTS.wire + coveredWires;
     if (cost >= best.cost) continue;
-    if (crossesText(withLeader(box))) cost += COSTS.noLeader;
+    if (crossesText(withLeader(box))) cost += isAllowed(box, true) ? COSTS.noLeader : Infinity;
     if (otherLinks.some(({ segment }) => findCrossing(line, segment) !== null)) cost += COSTS.crossing;
     if (cost < best.cost) best = { box, cost };
   }
   return crossesText(withLeader(best.box)) ? best.box : withLeader(best.box);
+}
+
+const getNodeGap = (node: NodePlace, box: Box) => getGap(node, getNearestPoint(box, node.at));
+
+/** Returns the point of a node's edge that faces a box. */
+function getEdgePoint(node: NodePlace, box: Box): Point {
+  const nearest = getNearestPoint(box, node.at);
+  return move(nearest, getDirection([nearest, node.at]), getNodeGap(node, box));
 }
 
 /** Finds free space for a box beside a node. It is never nearer to another node, which it would seem to be about. */
@@ -246,20 +259,19 @@ export function placeBesideNode(
   place: NodePlace,
   size: Point,
 ) {
-  const getNodeGap = (node: NodePlace, box: Box) => getGap(node, getNearestPoint(box, node.at));
+  const own = model.nodes.find((node) => node.place === place);
+  const ownTexts = listTextBoxes(model.marks.filter(({ node }) => node === own?.id));
   const touchesOther = (at: Point) =>
     model.nodes.some((other) => other.place !== place && getNodeGap(other.place, { at, size }) < NODE_MARGIN);
   return findPlace(model, taken, size, {
     at: place.at,
     usualPlaces: sort(listNodePlaces(place, size), touchesOther),
-    getAnchor(box) {
-      const [nearest, gap] = [getNearestPoint(box, place.at), getNodeGap(place, box)];
-      return gap > 3 ? move(nearest, getDirection([nearest, place.at]), gap) : undefined;
+    getAnchor: (box) => (getNodeGap(place, box) > MAX_TOUCHING_GAP ? getEdgePoint(place, box) : undefined),
+    isAllowed(box, isLoose) {
+      const isTied = !isLoose || ownTexts.some((text) => getBoxGap(box, text) <= MAX_TOUCHING_GAP);
+      const minGap = getNodeGap(place, box) + (isTied ? 0 : NODE_MARGIN);
+      return model.nodes.every((other) => other.place === place || minGap < getNodeGap(other.place, box));
     },
-    isAllowed: (box) =>
-      model.nodes.every(
-        (other) => other.place === place || getNodeGap(place, box) < getNodeGap(other.place, box),
-      ),
   });
 }
 
@@ -268,13 +280,12 @@ const getPointGap = (box: Box, point: Point) => getDistance(point, getNearestPoi
 function createTags(model: StageModel): readonly Tag[] {
   const { nodes, links, cracks, sharedLoss } = model;
   const tags: Tag[] = [];
-  for (const { id, tag, place } of nodes)
-    if (tag)
-      tags.push({
-        ...tag,
-        node: id,
-        ...placeBesideNode(model, tags, place, measureFlag(tag.text, tag.look)),
-      });
+  for (const { id, tag, place } of nodes) {
+    if (!tag) continue;
+    const box = placeBesideNode(model, tags, place, measureFlag(tag.text, tag.look));
+    const isTied = box.leader !== undefined || getNodeGap(place, box) <= MAX_TOUCHING_GAP;
+    tags.push({ ...tag, ...box, node: id, pin: isTied ? getEdgePoint(place, box) : undefined });
+  }
   for (const crack of cracks) {
     const text = CRACK_TEXTS[crack.phase];
     const look = crack.phase === 'present' ? 'button' : 'plain';
