@@ -194,7 +194,7 @@ export const burst = picture.timeline({
           'The buffer empties again.',
           `After the burst, the link has ${BANDWIDTH_KB - size} kB per second to spare.`,
         ]
-      : ['No picture is lost.', 'But the link has nothing to spare, so the buffer never empties.'],
+      : ['No picture is lost.', 'But the link has nothing to spare, so the buffer never empties.', 'neutral'],
   caption:
     'Spare capacity makes the delay go away. Drag to 125 kB, which fills the link exactly: long after the burst, each picture still has to wait.',
   checks: [

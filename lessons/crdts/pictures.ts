@@ -172,8 +172,8 @@ export const bothBuy = picture.timeline({
   verdict: () => [
     'They have bought two cheeses.',
     'Both lists end up empty, but a merge can’t undo what people did.',
+    'neutral',
   ],
-  isNeutral: true,
   caption: 'Both delete the cheese after buying it. The dashed line shows when the phones are offline.',
   checks: [
     { expect: [endsWith(), run.returns('kim-buys', ['cheese 0']), run.returns('sam-buys', ['cheese 0'])] },

@@ -31,9 +31,12 @@ export const ownWrite = picture.timeline({
   },
   verdict: (_, { update }) =>
     update === 'slow'
-      ? ['Kim’s tea is missing, and that is allowed.', 'B gets it in the end, so the promise is kept.']
-      : ['Kim sees her tea, by luck.', 'Nothing made her read wait for the update.'],
-  isNeutral: true,
+      ? [
+          'Kim’s tea is missing, and that is allowed.',
+          'B gets it in the end, so the promise is kept.',
+          'neutral',
+        ]
+      : ['Kim sees her tea, by luck.', 'Nothing made her read wait for the update.', 'neutral'],
   caption: 'Kim’s two devices reach different replicas.',
   checks: [
     { expect: [run.satisfies('the lists agree'), run.hasFacts({ items: ['flour', 'tea'] })] },

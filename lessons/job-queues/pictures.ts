@@ -42,6 +42,7 @@ export const timeout = picture.timeline({
   verdict: (facts) => [
     `One book, after ${facts.number('waitSeconds')} s.`,
     'Worker B is idle, but can’t get the job until the timeout runs out.',
+    'neutral',
   ],
   caption: 'The job survives the crash, but stays hidden for the whole 10 s.',
   checks: [{ expect: numbers({ books: 1, waitMs: 15_100 }) }],

@@ -74,6 +74,7 @@ export const threeLinks = picture.callTree({
       ? [
           'No app reports a failure.',
           'But the office now waits as long as the ferry when something is wrong.',
+          'neutral',
         ]
       : [
           `False alarm ${formatList(late.map((app) => `on the ${app}`))}.`,

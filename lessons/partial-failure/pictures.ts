@@ -30,7 +30,8 @@ export const silence = picture.twoWorlds({
     { text: '“dead”', from: DECLARED, tone: 'plain', isSolid: true },
     ...(facts.label === CUT_OFF ? [{ text: 'running', from: FAULT_US, row: 'B', tone: 'ok' } as const] : []),
   ],
-  outcome: (facts) => (facts.number('falseAlarms') > 0 ? 'B is alive: a false alarm.' : 'B is really dead.'),
+  outcome: (facts) =>
+    facts.number('falseAlarms') > 0 ? 'B is alive: a false alarm.' : 'B is dead: a correct alarm.',
   properties: ['only crashed servers are declared dead'],
   verdict: () => ['The same silence, and the same verdict.', 'It is right in only one of the two worlds.'],
   caption: 'Each “?” asks: are you there? Switch to what the monitor sees, and try to tell the worlds apart.',

@@ -225,6 +225,7 @@ export const visible = picture.timeline({
   verdict: (facts) => [
     'The seat is free again.',
     `But for ${getTakenMs(facts)} ms, the flight was sold out for a trip that never happened.`,
+    'neutral',
   ],
   caption: 'The saga ends with nothing booked, but the seat is taken until the compensation arrives.',
   checks: [{ expect: [run.has(booked, 2), keeps()] }],

@@ -37,6 +37,7 @@ export const blocks = picture.callTree({
   verdict: (facts) => [
     'Every poll gets an answer.',
     `But each has 20 kB, so with or without news, the shop pays ${formatBill(facts)}.`,
+    'neutral',
   ],
   caption:
     'One minute, billed for a million customers. Even with three reports, 57 of the 60 answers bring nothing new.',

@@ -139,6 +139,7 @@ export const idOrder = picture.causality({
       ? [
           'The IDs are still unique.',
           'They don’t promise an order: Isa orders after Ben, and gets the smaller ID.',
+          'neutral',
         ]
       : ['The IDs are unique, and in order.', 'The clocks are closer together than the two orders.'],
   numbers: ({ run: facts }) => ({ isReversed: Number(isReversed(facts)) }),

@@ -151,10 +151,12 @@ export const cemDecides = picture.causality({
   messages: { replicate: ({ from, to }) => (from === 'C' || to === 'C' ? '' : null) },
   past: { of: 'tacos', label: 'What Cem had seen when he chose tacos' },
   outcomes,
-  verdict: ({ run: facts, get, past }) => [
-    facts.number('plans') === 1 ? 'The conflict is over.' : 'Two plans still conflict.',
-    `${get('tacos').stamp} dominates ${formatList(past.map(({ stamp }) => stamp))}, so tacos replace ${formatList(past.map(({ id }) => id))}.`,
-  ],
+  verdict({ run: facts, get, past }) {
+    const reason = `${get('tacos').stamp} dominates ${formatList(past.map(({ stamp }) => stamp))}, so tacos replace ${formatList(past.map(({ id }) => id))}.`;
+    return facts.number('plans') === 1
+      ? ['The conflict is over.', reason]
+      : ['Two plans still conflict.', reason, 'neutral'];
+  },
   caption:
     'Drag Cem’s choice. It replaces exactly the plans that he had seen. The updates between Ann and Bob aren’t drawn.',
   checks: [

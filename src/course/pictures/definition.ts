@@ -33,11 +33,14 @@ export interface PictureOptions<V> {
   readonly extraScenario?: string;
 }
 
-/** The bold sentence and its reason. The status is never written by hand. */
-export type Wording = readonly [headline: string, reason?: string];
+/**
+ * The bold sentence and its reason. The status is never written by hand, but `neutral` leaves out the tick beside bad
+ * news that the spec allows.
+ */
+export type Wording = readonly [headline: string, reason?: string, look?: 'neutral'];
 
-export const toVerdict = (status: Status, [headline, reason = '']: Wording): PictureVerdict => ({
-  status,
+export const toVerdict = (status: Status, [headline, reason = '', look]: Wording): PictureVerdict => ({
+  status: status === 'ok' && look === 'neutral' ? 'running' : status,
   headline,
   reason,
 });

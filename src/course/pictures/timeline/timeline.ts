@@ -97,8 +97,6 @@ interface CommonOptions<C extends Controls> extends PictureOptions<Values<C>> {
   readonly notes?: Annotations<NoteOptions, Values<C>>;
   /** Narrates a single run, which takes one of the two controls. The verdict follows as the last step. */
   readonly steps?: readonly { readonly at: Anchor; readonly title: string; readonly text: string }[];
-  /** Shows the verdict without a status, for a bad result that the spec allows. */
-  readonly isNeutral?: boolean;
   /** Of two runs, `run` is the second, which gives the status, and `first` is the first. */
   readonly verdict: (run: PictureRun, values: Values<C>, first: PictureRun) => Wording;
 }
@@ -253,7 +251,7 @@ function drawTimeline(
       const step = options.steps?.[Number(values.step)];
       const verdict = step
         ? toVerdict('running', [step.title, step.text])
-        : toVerdict(options.isNeutral ? 'running' : last.status, options.verdict(last, values, first));
+        : toVerdict(last.status, options.verdict(last, values, first));
       return { drawing: drawings[index] ?? [], verdict, runs };
     },
   };
