@@ -49,7 +49,7 @@ export default definePuzzles(
     ],
     ...liveShop,
     variant: { seed: 2, knobs: { incident: 'none' }, params: { metrics: false } },
-    healthy: 'Each coin is a payment. All who pay get a lamp, and the dashboard is green.',
+    healthy: 'All who pay get a lamp, and the dashboard is green.',
     goal: [isParcelMissing, ...isGreen],
     solution: ['crash warehouse'],
     outcomes: [

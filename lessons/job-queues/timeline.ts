@@ -7,7 +7,7 @@ export default defineTimeline({
   lanes: { A: 'Worker A', queue: 'Queue', B: 'Worker B', printer: 'Printer' },
   untilUs: 17 * second,
   arrows: [
-    { on: { type: 'sent', kind: 'job' }, isDeciding: true },
+    { on: { type: 'sent', kind: 'job' }, label: '', isDeciding: true },
     { on: { type: 'sent', kind: 'delete' }, isDeciding: true },
     { on: { type: 'sent', kind: 'heartbeat' } },
     { on: { type: 'sent', kind: 'print' }, label: '' },

@@ -96,7 +96,7 @@ export default definePuzzles(
     ],
     ...liveShop,
     variant: { knobs: { incident: 'none' } },
-    healthy: 'Each coin is a customer’s payment. All pay once, and get their parcel.',
+    healthy: 'All customers pay once, and get their parcel.',
     goal: [isStopped],
     solution: ['crash payments'],
     outcomes: [

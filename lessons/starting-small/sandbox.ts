@@ -52,7 +52,7 @@ export default defineSandbox({
   replays: 'block-every-worker',
   attack: ['crash payments'],
   rules: 'Try to do lasting harm to your shop.',
-  healthy: 'Each coin is a customer’s payment. All pay once, and get their parcel.',
+  healthy: 'All customers pay once, and get their parcel.',
   variant: { knobs: { incident: 'none', timeouts: true, retries: true, outbox: true } },
   switches: [
     {
@@ -135,7 +135,7 @@ export default defineSandbox({
       attack: ['off retries', 'crash warehouse'],
       round: {
         goal: 'This shop has a timeout and keys, but sends nothing again.',
-        prompt: 'The warehouse is down for 2 s. Watch the shelf: does each coin get a parcel?',
+        prompt: 'The warehouse is down for 2 s. Does each customer who pays get a parcel?',
         breaks: [
           {
             ...say(

@@ -10,7 +10,9 @@ const oracle: SceneOracle = (run) => {
   const timedOut = responses.filter(({ observation }) => observation.as === 'timeout').length;
   const waited = Number(run.result.numbers['failed after a wait']);
   const showsBreaker = getTexts('shop').some((text) => text.startsWith('Breaker'));
-  const shown = run.marks.flatMap((mark) => (mark.type === 'text' ? mark.text : []));
+  const shown = run.marks.flatMap((mark) =>
+    mark.type === 'token' && mark.alt?.startsWith(`${mark.text} `) ? mark.alt : [],
+  );
   const isCause = createCauseCheck(run, {
     'replies came after the timeout': timedOut > 0,
     'a message was dropped': run.hasCommand('drop'),

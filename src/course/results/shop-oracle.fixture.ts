@@ -103,7 +103,7 @@ const oracle: SceneOracle = (run) => {
       deduplicates === true && countRepeats(charges) === 0,
     '*.': isCause,
   };
-  const checkShelf = () => [
+  const checkCounts = () => [
     shown.includes('no parcel') !== missing.length > 0 && 'is wrong about missing parcels',
     shown.includes('paid again') !== countRepeats(charges) > 0 && 'is wrong about repeated charges',
     !texts.includes(`${new Set(charges).size} paid`) && 'miscounts payments',
@@ -127,7 +127,7 @@ const oracle: SceneOracle = (run) => {
         ([text, n]) => Number(n) !== count && `says “${text}”`,
       ),
     ),
-    ...(shown.includes('The check') ? checkTotals() : checkShelf()),
+    ...(shown.includes('The check') ? checkTotals() : checkCounts()),
   ];
   // Each day has ten customers, and names only its worst harm.
   const checkDays = () =>

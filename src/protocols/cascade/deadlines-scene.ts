@@ -1,5 +1,5 @@
 /**
- * The scene of wasted work. A belt carries the database's queue, and each request's user waits beside it. When the user
+ * The scene of wasted work. A belt carries the database's queue, in which each user holds their request. When the user
  * leaves, the request stays on the belt, and its answer ends in a bin.
  */
 
@@ -9,24 +9,26 @@ import { getNodeState, getRunParams } from '#/engine/contracts/selectors';
 import type { NodeView, View } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import { ms, second } from '#/engine/units';
-import { ANSWER, drawText, ERROR, REQUEST } from '../service/load-marks';
+import { ANSWER, drawBelt, drawText, ERROR, REQUEST } from '../service/load-marks';
 import { GOODPUT_WINDOW_US, toPercent } from '../service/traffic-spec';
 import type { ClientState } from './client';
-import { drawConveyor } from './draw-conveyor';
+import { DATABASE_WIDTH, drawDatabase } from './draw-database';
 import { listEndedCalls } from './list-ended-calls';
 import { getCapacity, isAwaited } from './observe';
 import type { TierState } from './tier';
 import type { CascadeParams } from './types';
 
-const REQUESTS_PER_TILE = 10;
-/** The oldest request is on the right. The belt is as long as the queue may get. */
-const BELT = { right: 340, y: 156, pitch: 30 };
-const ROWS = { labels: 85, users: 109, tiles: 138, footer: 172 };
+const REQUESTS_PER_TILE = 15;
+/** The oldest request is on the right. */
+const BELT = { left: 126, right: 342, slots: 8 };
+const BELT_WIDTH = BELT.right - BELT.left;
+const PITCH = BELT_WIDTH / BELT.slots;
+const ROWS = { labels: 80, belt: 140, footer: 158 };
 /** How long a finished request stays at the database, which would otherwise flicker. */
 const LINGER_US = 150 * ms;
 const CROWD = ['Alice', 'Bob', 'Nora'];
 /** By their place on the belt. */
-const QUEUED_USERS = ['Ann', 'Ben', 'Kim', 'Leo', 'Cem', 'Ivy', 'Dan', 'Raj', 'Cleo'];
+const QUEUED_USERS = ['Ann', 'Ben', 'Kim', 'Leo', 'Cem', 'Ivy', 'Dan', 'Raj'];
 const node = 'database';
 
 function readDatabase(view: View) {
@@ -67,13 +69,16 @@ function drawUsers(run: SceneRun): Mark[] {
         node: 'users',
         name,
         mood: moods[i] ?? 'calm',
-        at: at('users', 36 * (i - 1)),
+        at: at('users', 32 * (i - 1)),
         size: 40,
       }),
     ),
-    drawText('users', at('users', 0, -29), `Users wait ${userTimeoutUs / second} s`, { size: 15 }),
+    drawText('users', at('users', 60, -8), `Users wait ${userTimeoutUs / second} s`, {
+      size: 15,
+      align: 'start',
+    }),
     ...(calls.length > 0 || run.now > second
-      ? [drawText('users', at('users', 0, 31), share, { size: 16, tone })]
+      ? [drawText('users', at('users', 60, 11), share, { size: 16, align: 'start', tone })]
       : []),
   ];
 }
@@ -85,40 +90,34 @@ function drawBin({ at, view }: SceneRun): Mark[] {
   return [
     {
       type: 'dots',
-      at: at('users', 78, 32),
+      at: at('users', 196, 0),
       items: Array.from({ length: Math.min(late, 5) }, () => ANSWER),
       size: 9.5,
       step: [10, 0],
       rows: { length: 3, step: [5, -8.5] },
     },
-    { type: 'glyph', at: at('users', 88, 37), glyph: 'bin', size: 38 },
-    drawText(undefined, at('users', 109, 30), formatCount(late, 'late answer'), { size: 15, align: 'start' }),
+    { type: 'glyph', at: at('users', 206, 5), glyph: 'bin', size: 38 },
+    drawText(undefined, at('users', 227, 6), formatCount(late, 'late answer'), { size: 15, align: 'start' }),
   ];
 }
 
-function drawDatabase(run: SceneRun): Mark[] {
-  const { view, at } = run;
+function drawWork(run: SceneRun): Mark[] {
+  const { view } = run;
   const params = getRunParams<CascadeParams>(view);
   const { database } = readDatabase(view);
   const capacity = getCapacity(database, params);
   const busyPercent = getBusyPercent(run);
-  const labels = [
-    drawText(node, [at(node)[0], ROWS.footer], 'Database', { size: 15 }),
-    drawText(node, [BELT.right - 4, ROWS.footer], `${busyPercent} % busy`, {
-      size: 15,
+  const x = BELT.right + DATABASE_WIDTH / 2;
+  const isSlow = params.slowdown > 1 && database.status === 'running';
+  const speed = { words: [`${params.slowdown}×`, 'slower'], tone: 'fault' } as const;
+  return [
+    ...drawDatabase([x, ROWS.belt], undefined, isSlow ? speed : undefined),
+    drawText(node, [x + DATABASE_WIDTH / 2, ROWS.belt - 40], `${busyPercent} % busy`, {
+      size: 14,
       align: 'end',
       tone: 'stored',
       alt: `${busyPercent} % busy, can do ${capacity}/s`,
     }),
-  ];
-  if (params.slowdown === 1 || database.status !== 'running')
-    return [...labels, { type: 'glyph', node, at: at(node, 0, 7), glyph: 'table', size: 34 }];
-  const options = { size: 15, tone: 'fault', isInverse: true } as const;
-  return [
-    ...labels,
-    { type: 'body', node, tone: 'fault', isSolid: true },
-    drawText(node, at(node, 0, -3), `${params.slowdown}×`, { ...options, alt: `${params.slowdown}× slower` }),
-    drawText(node, at(node, 0, 13), 'slower', { ...options, alt: '' }),
   ];
 }
 
@@ -128,32 +127,20 @@ function drawQueue({ view }: SceneRun): Mark[] {
   const { database, queue } = readDatabase(view);
   const waitedUs = database.monotonic - (queue[0]?.arrivedUs ?? database.monotonic);
   const gone = queue.filter((job) => !isAwaited(view, job)).length;
-  const width = BELT.pitch * (Math.ceil(queueCapacity / REQUESTS_PER_TILE) + 1);
   const age = waitedUs >= 100 * ms ? `, oldest ${(waitedUs / second).toFixed(1)} s` : '';
   return [
-    ...(queueCapacity > 0 ? drawConveyor(node, [BELT.right - width, BELT.y], width - BELT.pitch) : []),
-    // The request that is being worked on has left the queue, so it stands on a ledge of the database.
-    {
-      type: 'token',
-      node,
-      at: [BELT.right - BELT.pitch, BELT.y],
-      align: 'start',
-      width: BELT.pitch + 6,
-      height: 10,
-      tone: 'stored',
-    },
+    ...drawBelt(node, [BELT.left, ROWS.belt], BELT_WIDTH),
     // Free places, so that no flag stands where the users and their requests will be.
     {
       type: 'dots',
       node,
-      at: [BELT.right - BELT.pitch / 2, ROWS.tiles],
-      items: [null, null, null, null],
-      size: BELT.pitch,
-      step: [BELT.pitch - width, 0],
-      rows: { length: 2, step: [0, ROWS.users - ROWS.tiles] },
+      at: [BELT.left + 20, ROWS.belt - 26],
+      items: [null, null],
+      size: 40,
+      step: [BELT_WIDTH - 40, 0],
     },
-    drawText(node, [8, ROWS.footer], `Queue: ${queue.length} of ${queueCapacity}${age}`, {
-      size: 15,
+    drawText(node, [BELT.left, ROWS.footer], `Queue: ${queue.length} of ${queueCapacity}${age}`, {
+      size: 14,
       align: 'start',
     }),
     ...(gone > 0
@@ -169,47 +156,54 @@ function drawQueue({ view }: SceneRun): Mark[] {
   ];
 }
 
-/** Draws the request that the database works on, and behind it one of every ten in its queue. */
+/** Draws the request that the database works on, and behind it a sample of its queue. */
 function drawRequests({ view, getRecentEntries }: SceneRun): QueueMark[] {
   const { queue, running } = readDatabase(view);
-  const jobs = [...running, ...queue.filter((_, i) => i % REQUESTS_PER_TILE === REQUESTS_PER_TILE / 2 - 1)];
+  const jobs = [
+    ...running,
+    ...queue.filter((_, i) => i % REQUESTS_PER_TILE === Math.floor(REQUESTS_PER_TILE / 2)),
+  ];
   const hasJustWorked = () =>
     getRecentEntries(LINGER_US).some((entry) => entry.node === node && entry.type === 'timer fired');
   const hasUsers = jobs.length === 0 && hasJustWorked() ? [true] : jobs.map((job) => isAwaited(view, job));
-  const mood = jobs.length > 1 ? 'waiting' : 'calm';
-  return hasUsers.flatMap((hasUser, i): QueueMark[] => {
-    const x = BELT.right - (i + 0.5) * BELT.pitch;
+  return hasUsers.slice(0, BELT.slots).flatMap((hasUser, i): QueueMark[] => {
+    const x = BELT.right - (i + 0.5) * PITCH;
     const tile = {
       type: 'token',
-      at: [x, ROWS.tiles],
+      at: [x, ROWS.belt - 16],
       glyph: 'request',
-      size: 16,
-      width: BELT.pitch - 3,
-      height: 24,
+      size: 14,
+      width: 24,
+      height: 20,
     } as const;
-    const name = QUEUED_USERS[i % QUEUED_USERS.length] as string;
-    return hasUser
-      ? [
-          { type: 'person', at: [x, ROWS.users], name, mood, size: 36 },
-          { ...tile, tone: 'stored', look: 'solid' },
-        ]
-      : [
-          { type: 'glyph', at: [x, ROWS.users + 3], glyph: 'cross', size: 22, tone: 'failed' },
-          { ...tile, tone: 'plain', look: 'tint' },
-        ];
+    if (!hasUser)
+      return [
+        { type: 'glyph', at: [x, ROWS.belt - 39], glyph: 'cross', size: 22, tone: 'failed' },
+        { ...tile, tone: 'plain', look: 'tint' },
+      ];
+    // Without a queue, no user waits long enough to notice.
+    if (jobs.length <= 1) return [{ ...tile, tone: 'stored', look: 'solid' }];
+    return [
+      { type: 'person', at: [x, ROWS.belt - 27], name: QUEUED_USERS[i] as string, mood: 'waiting', size: 42 },
+      { type: 'glyph', at: [x, ROWS.belt - 12], glyph: 'mail', size: 18 },
+    ];
   });
 }
 
 export const deadlinesScene: Scene = {
-  size: [414, 180],
+  size: [418, 172],
   sampleEvery: 6,
   streamWidth: 5,
   maxBend: 16,
 
   place: () => ({
-    users: { at: [60, 36], shape: 'none', size: [116, 40] },
-    web: { at: [376, 36], shape: 'box', size: [58, 48] },
-    database: { at: [376, 135], shape: 'database', size: [62, 54] },
+    users: { at: [53, 26], shape: 'none', size: [104, 44] },
+    web: { at: [53, ROWS.belt], shape: 'box', size: [60, 54] },
+    database: {
+      at: [(BELT.left + BELT.right + DATABASE_WIDTH) / 2, ROWS.belt],
+      shape: 'none',
+      size: [BELT_WIDTH + DATABASE_WIDTH, 58],
+    },
   }),
 
   draw: (run) => [
@@ -217,7 +211,7 @@ export const deadlinesScene: Scene = {
     ...drawBin(run),
     { type: 'glyph', node: 'web', at: run.at('web', 0, -8), glyph: 'browser', size: 25 },
     drawText('web', run.at('web', 0, 13), 'Web', { size: 15 }),
-    ...drawDatabase(run),
+    ...drawWork(run),
     ...drawQueue(run),
   ],
 

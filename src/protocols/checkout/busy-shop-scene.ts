@@ -3,18 +3,12 @@
 import { getCrowdMoods } from '#/engine/contracts/mood';
 import type { Mark, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { getNodeState, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
+import { getEffects } from '#/engine/contracts/spec';
 import type { View } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import { type BusyShopState, getPurchaseTimerName } from './busy-shop';
 import { createReport, getPendingCustomers, PARCEL_DEADLINE_US, type Report } from './busy-shop-spec';
-import {
-  drawLabel,
-  drawPurchases,
-  drawShelf,
-  drawTotals,
-  SLOW_CALL_US,
-  type TextOptions,
-} from './draw-shelf';
+import { drawHarm, drawLabel, SLOW_CALL_US, type TextOptions } from './draw-harm';
 import { type CheckoutParams, DEFAULT_PARAMS } from './params';
 import { isSameOrder, type Order } from './types';
 
@@ -171,7 +165,7 @@ function drawWorkers(run: SceneRun, { involved }: Report): Mark[] {
   ];
 }
 
-function drawService(run: SceneRun, node: string, glyph: 'card' | 'parcel'): Mark[] {
+function drawService(run: SceneRun, node: string, glyph: 'card' | 'parcel', total: string): Mark[] {
   const { at, view, history } = run;
   const isRunning = view.nodes.some(({ id, status }) => id === node && status === 'running');
   // That the fault is over is what makes a stopped shop surprising.
@@ -181,12 +175,15 @@ function drawService(run: SceneRun, node: string, glyph: 'card' | 'parcel'): Mar
     history.outages.some((outage) => outage.node === node) &&
     listSlowCalls(run).some(({ service }) => service === node);
   const options: TextOptions = { node, ...(isBack && { tone: 'ok', isInverse: true }) };
-  const name = drawLabel(at(node, 0, isBack ? -9 : 12), run.getName(node), options);
-  if (!isBack) return [...name, { type: 'glyph', node, at: at(node, 0, -8), glyph, size: 26 }];
+  const labels = [
+    ...drawLabel(at(node, 0, isBack ? -18 : 3), run.getName(node), options),
+    ...drawLabel(at(node, 0, 19), total, { ...options, size: 14, isLight: true }),
+  ];
+  if (!isBack) return [...labels, { type: 'glyph', node, at: at(node, 0, -16), glyph, size: 23 }];
   return [
     { type: 'body', node, tone: 'ok', isSolid: true },
-    ...name,
-    ...drawLabel(at(node, 0, 9), 'up again', options),
+    ...labels,
+    ...drawLabel(at(node), 'up again', options),
   ];
 }
 
@@ -271,9 +268,9 @@ export function drawPatterns(run: SceneRun): Mark[] {
   ];
 }
 
-/** @param drawPanel Draws what a lesson adds to the shop and its shelf. */
+/** @param drawPanel Draws what a lesson adds to the shop. */
 export const createShopScene = (drawPanel: (run: SceneRun, report: Report) => Mark[]): Scene => ({
-  size: [420, 206],
+  size: [420, 184],
   sampleEvery: 1,
   streamWidth: 4,
   maxBend: 14,
@@ -281,21 +278,19 @@ export const createShopScene = (drawPanel: (run: SceneRun, report: Report) => Ma
     customers: { at: [51, 84], shape: 'none', size: [100, 42] },
     train: { at: [18, 18], shape: 'none', size: [34, 34] },
     shop: { at: [208, 84], shape: 'box', size: [150, 84] },
-    payments: { at: [375, 25], shape: 'box', size: [88, 46] },
-    warehouse: { at: [375, 121], shape: 'box', size: [88, 46] },
+    payments: { at: [375, 31], shape: 'box', size: [88, 60] },
+    warehouse: { at: [375, 133], shape: 'box', size: [88, 60] },
   }),
   draw(run) {
     const report = createReport(run.history);
     return [
       ...drawCustomers(run, report),
       ...drawWorkers(run, report),
-      ...drawService(run, 'payments', 'card'),
-      ...drawService(run, 'warehouse', 'parcel'),
-      ...drawShelf(run, report),
+      ...drawService(run, 'payments', 'card', `${report.paid} paid`),
+      ...drawService(run, 'warehouse', 'parcel', `${getEffects(run.history, 'parcels').length} shipped`),
       ...drawPanel(run, report),
     ];
   },
-  drawQueues: drawPurchases,
   drawMessage({ kind }) {
     if (kind in GLYPHS) return { glyph: GLYPHS[kind as keyof typeof GLYPHS], size: 19 };
     return kind === 'error' || kind === 'rejection' ? { tone: 'failed', size: 12 } : null;
@@ -303,11 +298,11 @@ export const createShopScene = (drawPanel: (run: SceneRun, report: Report) => Ma
 });
 
 export const incidentScene = createShopScene((run, report) => [
-  ...drawTotals(run, report),
+  ...drawHarm(run, report),
   ...drawPatterns(run),
 ]);
 export const dashboardScene = createShopScene((run, report) => [
-  ...drawTotals(run, report),
+  ...drawHarm(run, report),
   ...drawDashboard(run, report),
   ...drawOrderCheck(run, report),
 ]);

@@ -1,4 +1,4 @@
-/** The busy shop over three days. Under each day's part of the shelf stand its release, and what became of its customers. */
+/** The busy shop over three days. Below it stand each day's release, and what became of its customers. */
 
 import type { Mark, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { getEffects } from '#/engine/contracts/spec';
@@ -6,10 +6,10 @@ import { formatCount } from '#/engine/text';
 import { createShopScene, drawPatterns } from './busy-shop-scene';
 import type { Report } from './busy-shop-spec';
 import { formatCustomer } from './crowd';
-import { SHELF } from './draw-shelf';
 import { DAYS, DEFAULT_PARAMS, SHOP_DAY_US } from './params';
 import type { Order } from './types';
 
+const SIZE = [420, 212] as const;
 const CUSTOMERS_PER_DAY = SHOP_DAY_US / DEFAULT_PARAMS.purchaseIntervalUs;
 const PATTERN_BY_PARAM: Readonly<Record<string, string>> = {
   timeouts: 'timeout',
@@ -53,8 +53,8 @@ function getFate(
 }
 
 function drawDay(run: SceneRun, report: Report, name: string, day: number): Mark[] {
-  const width = SHELF.width / DAYS.length;
-  const x = SHELF.left + width * (day + 0.5);
+  const width = SIZE[0] / DAYS.length;
+  const x = width * (day + 0.5);
   const fates = Array.from({ length: CUSTOMERS_PER_DAY }, (_, i) =>
     getFate(run, report, day * CUSTOMERS_PER_DAY + i),
   );
@@ -62,7 +62,7 @@ function drawDay(run: SceneRun, report: Report, name: string, day: number): Mark
   const marks: Mark[] = [
     {
       type: 'text',
-      at: [x, SHELF.labelY],
+      at: [x, 180],
       text: release ? `${name}: ${release}` : name,
       size: 15,
       isLight: true,
@@ -71,7 +71,7 @@ function drawDay(run: SceneRun, report: Report, name: string, day: number): Mark
       ? [
           {
             type: 'token',
-            at: [x - width / 2, SHELF.parcelY + 31],
+            at: [x - width / 2, 191],
             width: 1.5,
             height: 40,
             look: 'solid',
@@ -88,7 +88,7 @@ function drawDay(run: SceneRun, report: Report, name: string, day: number): Mark
     ...marks,
     {
       type: 'token',
-      at: [x, SHELF.labelY + 19],
+      at: [x, 200],
       text,
       tone: worst.tone,
       look,
@@ -104,5 +104,5 @@ export const releasesScene: Scene = {
     ...drawPatterns(run),
     ...DAYS.flatMap((name, day) => drawDay(run, report, name, day)),
   ]),
-  size: [420, 226],
+  size: SIZE,
 };

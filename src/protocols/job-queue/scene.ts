@@ -8,6 +8,7 @@ import { getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/sele
 import { getEffects } from '#/engine/contracts/spec';
 import type { Entry, NodeView } from '#/engine/sim';
 import { formatCount, formatDuration } from '#/engine/text';
+import { drawBelt } from '../service/load-marks';
 import { VISIBILITY_TIMER } from './queue';
 import { getWaitSeconds } from './spec';
 import type { Attempt, Job, JobDisk, JobMessages } from './types';
@@ -17,7 +18,6 @@ const MAX_BOOKS = 3;
 /** A try fast-forwards after this many deliveries, which only happens if the job keeps failing. */
 const WATCHED_DELIVERIES = 3;
 
-const ROLLERS = Array.from({ length: 6 }, () => ({ look: 'tint' }) as const);
 const JOB_TONES = {
   visible: 'stored',
   hidden: 'waiting',
@@ -62,8 +62,8 @@ function drawQueue({ at, mark, history, params }: SceneRun, queue: NodeView): Ma
   const marks: (Mark | false)[] = [
     { ...label, at: at(node, 0, -28), text: 'Queue' },
     { ...label, at: at(node, 0, -66), text: `timeout ${timeout}`, isLight: true },
-    { type: 'token', node, at: at(node, 0, 25), width: 62, height: 9, look: 'solid' },
-    { type: 'dots', node, at: at(node, -25, 25), items: ROLLERS, size: 5, step: [10, 0] },
+    ...drawBelt(node, at(node, -32, 24), 64),
+    status === 'deleted' && { ...glyph, at: at(node), glyph: 'tick', size: 32, tone: 'ok' },
     (status === 'visible' || status === 'hidden') && {
       ...glyph,
       at: at(node, 0, 2),
@@ -137,11 +137,18 @@ function drawPrinter({ at, mark, history }: SceneRun): Mark[] {
   const marks: Mark[] = [
     { type: 'glyph', node, at: at(node, 0, -11), glyph: 'printer', size: 34 },
     { ...label, node, at: at(node, 0, 16), text: 'Printer', size: 14 },
+    {
+      type: 'person',
+      at: at(node, -8, 62),
+      name: 'Ann',
+      mood: books.length === 1 ? 'pleased' : otherMood,
+      size: 48,
+    },
     ...shown.map(
       (book, i): Mark => ({
         type: 'glyph',
         node,
-        at: at(node, 23 * i - 2, 80),
+        at: at(node, 15 + 12 * i, 74 - 5 * i),
         glyph: 'book',
         size: 30,
         alt: '',
@@ -150,15 +157,8 @@ function drawPrinter({ at, mark, history }: SceneRun): Mark[] {
     ),
     { ...label, node, at: at(node, 0, -48), text: formatCount(books.length, 'book'), tone },
     {
-      type: 'person',
-      at: at(node, -40, 76),
-      name: 'Ann',
-      mood: books.length === 1 ? 'pleased' : otherMood,
-      size: 48,
-    },
-    {
       ...label,
-      at: at(node, -20, 111),
+      at: at(node, -9, 99),
       text: `Ann ${books.length > 0 ? 'waited' : 'waits'} ${getWaitSeconds(history)} s`,
     },
   ];
@@ -193,13 +193,13 @@ function describeEvent({ trigger, entries }: SceneEvent): string | null {
 }
 
 export const bookScene: Scene = {
-  size: [428, 240],
+  size: [420, 240],
   maxBend: 14,
   place: () => ({
     queue: { at: [53, 120], shape: 'circle', size: [88, 88] },
-    A: { at: [211, 43], shape: 'circle', size: [72, 72] },
-    B: { at: [211, 197], shape: 'circle', size: [72, 72] },
-    printer: { at: [369, 120], shape: 'circle', size: [68, 68] },
+    A: { at: [208, 43], shape: 'circle', size: [72, 72] },
+    B: { at: [208, 197], shape: 'circle', size: [72, 72] },
+    printer: { at: [363, 120], shape: 'circle', size: [68, 68] },
   }),
   draw: (run) => [
     ...getRoleNodes(run.view, 'queue').flatMap((queue) => drawQueue(run, queue)),

@@ -1,4 +1,4 @@
-/** The scene of the delivery tracker: a heap of coins grows with a heap of pages that told Nora nothing. */
+/** The scene of the delivery tracker: coins pile up below it, as do the pages below the phone that told Nora nothing. */
 
 import type {
   GlyphName,
@@ -24,8 +24,8 @@ const MAX_NEWS = 3;
 const MAX_POLL_INTERVAL_US = 600 * second;
 
 /** The heaps stand on it, and their labels below it. */
-const TABLE_Y = 207;
-const LABEL_Y = 221;
+const TABLE_Y = 210;
+const LABEL_Y = 224;
 /** A page in the heap stands for this many messages, and a coin for what they cost at their usual size. */
 const MESSAGES_PER_PAGE = 7;
 const DOLLARS_PER_MESSAGE = 1.8;
@@ -59,9 +59,9 @@ function drawPhone(run: SceneRun, { reports, hasEnded, isOverwritten }: BillFact
       size: 52,
     },
     { type: 'text', at: at('phone', 64, 33), text: 'Nora', size: 15, alt: '' },
-    { type: 'token', at: at('phone', 0, -41), width: 24, height: 4, look: 'solid' },
-    { type: 'glyph', at: at('phone', 0, -8), glyph: getStatusGlyph(text), size: 42, tone: 'waiting' },
-    { type: 'text', at: at('phone', 0, 27), text, size: 14, tone, alt: `Nora sees “${text}”` },
+    { type: 'token', at: at('phone', 0, -42), width: 24, height: 4, look: 'solid' },
+    { type: 'glyph', at: at('phone', 0, -16), glyph: getStatusGlyph(text), size: 38, tone: 'waiting' },
+    { type: 'text', at: at('phone', 0, 14), text, size: 14, tone, alt: `Nora sees “${text}”` },
   ];
   if (delivery !== 'push' && pollIntervalUs < MAX_POLL_INTERVAL_US)
     marks.push({
@@ -79,6 +79,7 @@ function drawTracker(run: SceneRun): Mark[] {
   const latest = node && getNodeDisk<UpdateDisk>(node).latest?.text;
   const marks: Mark[] = [
     { type: 'text', at: at('tracker', 0, -27), text: 'Tracker', size: 15 },
+    { type: 'text', at: at('tracker', 0, 54), text: 'pays for what it sends', size: 15, isLight: true },
     { type: 'glyph', at: at('tracker'), glyph: 'document', size: 32 },
     {
       type: 'text',
@@ -115,26 +116,32 @@ function drawCourier({ at }: SceneRun, { reports }: BillFacts): Mark[] {
 /** Draws a heap on the table, around `centreX`, from the top row down. */
 function drawHeap(glyph: GlyphName, count: number, centreX: number, size: number): Mark[] {
   const places = HEAP.slice(0, Math.ceil(count)).toSorted((a, b) => b.row - a.row);
+  const middle = Math.max(...places.map(({ x }) => x)) / 2;
   const getPlace = ({ x, row }: (typeof HEAP)[number]): Point => [
-    centreX + 0.6 * size * (x - 1.5),
+    centreX + 0.6 * size * (x - middle),
     TABLE_Y - size * (0.48 + 0.38 * row),
   ];
   return places.map((place) => ({ type: 'glyph', at: getPlace(place), glyph, size }));
 }
 
-/** Draws what the shop has paid, and beside it what Nora has got for that. */
-function drawBill({ dollars, messages, receipts, late }: BillFacts): Mark[] {
+/** Draws what the shop has paid below the tracker, and what Nora has got for that at her phone. */
+function drawBill({ at }: SceneRun, { dollars, messages, receipts, late }: BillFacts): Mark[] {
   const count = (kind: (typeof receipts)[number]) => receipts.filter((other) => other === kind).length;
   const [repeats, news, missing] = [count('repeat'), count('news'), count('missing')];
   const areTiny = dollars < (messages * DOLLARS_PER_MESSAGE) / 4;
+  const newsText = `${news} with news${late > 0 ? `, up to ${late} s late` : ''}`;
+  const [[trackerX], [phoneX]] = [at('tracker'), at('phone')];
   const marks: Mark[] = [
-    { type: 'token', at: [210, TABLE_Y + 2], width: 414, height: 5, look: 'solid' },
-    ...drawHeap('coin', dollars / (MESSAGES_PER_PAGE * DOLLARS_PER_MESSAGE), 56, areTiny ? 20 : 33),
-    { type: 'text', at: [6, LABEL_Y + 1], align: 'start', size: 19, text: `Bill: ${formatDollars(dollars)}` },
-    ...drawHeap('document', repeats / MESSAGES_PER_PAGE, 226, areTiny ? 18 : 33),
+    ...[trackerX, phoneX].map(
+      (x): Mark => ({ type: 'token', at: [x, TABLE_Y + 2], width: 100, height: 4, look: 'solid' }),
+    ),
+    ...drawHeap('coin', dollars / (MESSAGES_PER_PAGE * DOLLARS_PER_MESSAGE), trackerX, areTiny ? 20 : 30),
+    { type: 'text', at: [trackerX, LABEL_Y + 1], size: 18, text: `Bill: ${formatDollars(dollars)}` },
+    ...drawHeap('document', repeats / MESSAGES_PER_PAGE, phoneX, areTiny ? 18 : 30),
     {
       type: 'text',
-      at: [222, LABEL_Y],
+      at: [418, LABEL_Y],
+      align: 'end',
       size: 15,
       text: `${formatCount(repeats, 'message')} without news`,
       tone: 'plain',
@@ -143,30 +150,21 @@ function drawBill({ dollars, messages, receipts, late }: BillFacts): Mark[] {
       { length: news },
       (_, i): Mark => ({
         type: 'token',
-        at: [404 - 25 * i, TABLE_Y - 15],
+        at: at('phone', 19 * i - 19, 35),
         glyph: 'tick',
         tone: 'ok',
         look: 'solid',
-        size: 12,
-        width: 23,
-        height: 28,
+        size: 9,
+        width: 16,
+        height: 16,
+        alt: i === 0 ? newsText : '',
       }),
     ),
   ];
-  if (news > 0)
-    marks.push({
-      type: 'text',
-      at: [416, LABEL_Y],
-      align: 'end',
-      size: 15,
-      text: `${news} with news`,
-      alt: late > 0 ? `${news} with news, up to ${late} s late` : undefined,
-      tone: 'ok',
-    });
   if (missing > 0)
     marks.push({
       type: 'text',
-      at: [226, TABLE_Y - 67],
+      at: at('tracker', 0, -53),
       size: 15,
       text: `${missing} missing`,
       tone: 'fault',
@@ -206,7 +204,7 @@ function describeEvent({ trigger, after }: SceneEvent): string | null {
 }
 
 export const billScene: Scene = {
-  size: [420, 232],
+  size: [420, 234],
   maxBend: 14,
   place: () => ({
     phone: { at: [332, 86], shape: 'box', size: [80, 98] },
@@ -216,7 +214,12 @@ export const billScene: Scene = {
 
   draw(run) {
     const facts = measureBill(run.history);
-    return [...drawPhone(run, facts), ...drawTracker(run), ...drawCourier(run, facts), ...drawBill(facts)];
+    return [
+      ...drawPhone(run, facts),
+      ...drawTracker(run),
+      ...drawCourier(run, facts),
+      ...drawBill(run, facts),
+    ];
   },
 
   drawMessage(message): Token {

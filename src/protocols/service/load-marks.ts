@@ -24,6 +24,24 @@ export const drawText = (node: string | undefined, at: Point, text: string, opti
 export const drawNote = (node: string | undefined, at: Point, text: string, options?: TextOptions): Mark =>
   drawText(node, at, text, { size: 14, tone: 'plain', isLight: true, ...options });
 
+const ROLLER_PITCH = 18;
+
+/** Draws the belt that carries a node's queue, from its left end. */
+export function drawBelt(node: string, [left, y]: Point, width: number): Mark[] {
+  const rollers = Math.round(width / ROLLER_PITCH);
+  return [
+    { type: 'token', node, at: [left + width / 2, y], width, height: 10, look: 'solid' },
+    {
+      type: 'dots',
+      node,
+      at: [left + 8, y],
+      items: Array.from({ length: rollers }, () => ({ look: 'tint' })),
+      size: 5,
+      step: [(width - 16) / (rollers - 1), 0],
+    },
+  ];
+}
+
 /** Draws a column of dots with their meanings, from `[x, y]` down. An entry without a dot is a remark. */
 export const drawLegend = ([x, y]: Point, entries: readonly (readonly [Token | null, string])[]): Mark[] =>
   entries.flatMap(([token, label], i): Mark[] => [

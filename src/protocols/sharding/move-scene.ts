@@ -1,7 +1,7 @@
 /** One video moves between two shards, with so few comments that each has an author. */
 
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, Point, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
+import type { Mark, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView } from '#/engine/sim';
@@ -18,18 +18,19 @@ const getOwner = ({ history }: SceneRun) =>
   getEffects<KeyOwner>(history, 'moves').at(-1)?.value.shard ?? 'shard0';
 
 function drawAuthor(run: SceneRun, name: string, id: number): Mark[] {
-  const [x, y] = run.pick<Point>([70, 100 + 150 * id], [52 + 256 * id, 36]);
+  const [x, y] = [28, 40 + 132 * id];
   const request = findRequest(run, id);
   const isConfirmed = request?.outcome === 'ok';
   return [
-    { type: 'person', at: [x, y], name, mood: getMood(request), size: run.pick(76, 56) },
-    { type: 'text', at: [x, y + run.pick(52, 40)], text: name },
+    { type: 'person', at: [x, y], name, mood: getMood(request), size: 48 },
+    { type: 'text', at: [x + 30, y - 8], text: name, align: 'start' },
     {
       type: 'text',
-      at: [x, y + run.pick(73, 59)],
+      at: [x + 30, y + 10],
+      align: 'start',
       text: isConfirmed ? 'told “saved”' : 'waiting',
       tone: isConfirmed ? 'ok' : 'waiting',
-      size: 16,
+      size: 14,
     },
   ];
 }
@@ -44,10 +45,10 @@ function drawShard(run: SceneRun, shard: NodeView): Mark[] {
     const row = {
       type: 'token',
       node,
-      at: at(node, 0, 10 + 30 * id),
-      width: 140,
-      height: 26,
-      size: 16,
+      at: at(node, 0, 5 + 23 * id),
+      width: 118,
+      height: 21,
+      size: 14,
     } as const;
     const harm = mark(findRequest(run, id), undefined);
     const saved = comments.find((comment) => comment.id === id);
@@ -62,11 +63,11 @@ function drawShard(run: SceneRun, shard: NodeView): Mark[] {
     {
       type: 'text',
       node,
-      at: at(node, 0, -20),
+      at: at(node, 0, -15),
       text: `${getName(node)} (${node === 'shard0' ? 'old' : 'new'})`,
-      size: 17,
+      size: 14,
     },
-    ...(isOwner ? [{ type: 'glyph', node, at: at(node, -46, -56), glyph: 'video', size: 44 } as const] : []),
+    ...(isOwner ? [{ type: 'glyph', node, at: at(node, -44, -39), glyph: 'video', size: 28 } as const] : []),
     ...rows,
   ];
 }
@@ -87,22 +88,24 @@ function describeEvent({ trigger, entries, getName }: SceneEvent): string | null
 }
 
 export const moveScene: Scene = {
-  place: (pick) => ({
-    app: { at: pick([214, 190], [180, 44]), shape: 'box', size: [128, 68] },
-    shard0: { at: pick([660, 84], [86, 334]), shape: 'database', size: [160, 126] },
-    shard1: { at: pick([660, 296], [274, 334]), shape: 'database', size: [160, 126] },
+  size: [418, 212],
+  maxBend: 14,
+  place: () => ({
+    app: { at: [52, 106], shape: 'box', size: [100, 52] },
+    shard0: { at: [350, 54], shape: 'database', size: [130, 94] },
+    shard1: { at: [350, 163], shape: 'database', size: [130, 94] },
   }),
 
   draw: (run) => [
     ...AUTHORS.flatMap((name, id) => drawAuthor(run, name, id)),
-    { type: 'text', node: 'app', at: run.at('app', 0, -12), text: run.getName('app'), size: 18 },
+    { type: 'text', node: 'app', at: run.at('app', 0, -10), text: run.getName('app') },
     {
       type: 'text',
       node: 'app',
-      at: run.at('app', 0, 13),
+      at: run.at('app', 0, 11),
       text: `reads ${run.getName(getOwner(run))}`,
       tone: 'stored',
-      size: 16,
+      size: 14,
     },
     ...getRoleNodes(run.view, 'shard').flatMap((shard) => drawShard(run, shard)),
   ],

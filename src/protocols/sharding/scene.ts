@@ -291,19 +291,15 @@ function drawGauge({ at }: SceneRun, node: string, rate: number, viralRate: numb
   ];
 }
 
-/** Draws a shard's videos in a row. The viral one has a star, as in the text. */
+/** Draws a shard's videos in a row. The viral one is a star, as in the text. */
 function drawVideos({ at, view, params }: SceneRun, node: string, index: number): Mark[] {
   if (params.shardKey !== 'video')
     return [drawNote(node, at(node, GAUGE.left, -10), 'any video', { align: 'start' })];
-  return listVideos(view, node, index).flatMap((key, i): Mark[] => {
-    const x = GAUGE.left + 11 + 25 * i;
-    const video = { type: 'glyph', node, at: at(node, x, -10), glyph: 'video', size: 23 } as const;
+  return listVideos(view, node, index).map((key, i): Mark => {
+    const video = { type: 'glyph', node, at: at(node, GAUGE.left + 11 + 25 * i, -10), size: 23 } as const;
     return isViral(key)
-      ? [
-          { ...video, alt: 'viral video' },
-          { ...video, at: at(node, x + 7, -14), glyph: 'star', size: 24 },
-        ]
-      : [{ ...video, alt: `video ${key}` }];
+      ? { ...video, glyph: 'star', alt: 'viral video' }
+      : { ...video, glyph: 'video', alt: `video ${key}` };
   });
 }
 
@@ -341,15 +337,15 @@ function drawCrowd(run: SceneRun): Mark[] {
     ...CROWD.map(
       (name, i): Mark => ({
         type: 'person',
-        at: at('app', -24 + 42 * (i % 2), i < 2 ? -46 : 48),
+        at: at('app', -22 + 40 * (i % 2), i < 2 ? -42 : 44),
         name,
         mood: moods[i] ?? 'calm',
-        size: 44,
+        size: 40,
         alt: '',
       }),
     ),
     ...(rejected > 0
-      ? [drawText(undefined, at('app', 0, 84), `${rejected} rejected`, { size: 15, tone: 'failed' })]
+      ? [drawText(undefined, at('app', 0, 75), `${rejected} rejected`, { size: 15, tone: 'failed' })]
       : []),
   ];
 }
@@ -357,15 +353,19 @@ function drawCrowd(run: SceneRun): Mark[] {
 /** Low enough to stand above a chart: the app only names its rule, which must be modulo. */
 export const compactShardsScene: Scene = {
   ...shardsScene,
-  size: [428, 212],
+  size: [418, 186],
   maxBend: 14,
   place: (_, nodes) =>
     Object.fromEntries(
       nodes.map(({ id, role }, i): [string, NodePlace] => [
         id,
         role === 'app'
-          ? { at: [50, 113], shape: 'box', size: [96, 44] }
-          : { at: [218, 39 + (148 * (i - 1)) / (nodes.length - 2)], shape: 'database', size: [78, 47] },
+          ? { at: [50, 100], shape: 'box', size: [96, 44] }
+          : {
+              at: [208, 38 + (124 * (i - 1)) / (nodes.length - 2)],
+              shape: 'database',
+              size: [78, nodes.length > 4 ? 40 : 47],
+            },
       ]),
     ),
   draw(run) {
@@ -391,7 +391,7 @@ export const compactShardsScene: Scene = {
   drawQueues: (run) =>
     getRoleNodes(run.view, 'shard').map((shard) => ({
       type: 'dots',
-      at: run.at(shard.id, -25, 15),
+      at: run.at(shard.id, -25, 14),
       size: 9,
       step: [10, 0],
       items: listQueue(shard),
