@@ -5,6 +5,7 @@
 
 import { type ReactNode, useRef } from 'react';
 import { Headline, type HeadlineProps } from '#/web/puzzle/frame/Headline';
+import { StageBox } from '#/web/puzzle/frame/PuzzleFrame';
 import { useVerdictInSight } from '#/web/puzzle/frame/use-verdict-in-sight';
 import { PageTitle } from '#/web/router/PageTitle';
 import { cx, useAnnouncement } from '#/web/ui';
@@ -39,7 +40,7 @@ export function StoryPanel({ title, stage, headline, feedback, controls, isWordy
           <div ref={headlineRef} className={styles.band}>
             {headline && <Headline {...headline} />}
           </div>
-          <div className={styles.drawing}>{stage}</div>
+          <StageBox>{stage}</StageBox>
         </div>
         <div className={styles.response} tabIndex={-1}>
           <div ref={feedbackRef} className={styles.feedback} data-part="feedback">
