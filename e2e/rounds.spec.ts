@@ -41,6 +41,17 @@ test('a link to a round that doesn’t exist opens the first, with a notice', as
   await expect(frame.getByRole('switch', { name: 'A winner needs 2 of 3' })).not.toBeChecked();
 });
 
+test('a run fills over half the axis of a round in which nothing is dragged along it', async ({ page }) => {
+  const playhead = (await openRound(page, 'paxos', 'round-promises')).getByLabel('Playhead');
+  await playhead.press('End');
+  const end = await playhead.getAttribute('aria-valuetext');
+  const { x, y } = await getCentre(playhead);
+  await page.mouse.click(x, y);
+  await playhead.blur();
+  await playhead.focus();
+  await expect(playhead).not.toHaveAttribute('aria-valuetext', end ?? '');
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 

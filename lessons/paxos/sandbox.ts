@@ -102,6 +102,7 @@ export default defineSandbox({
       round: {
         goal: 'An acceptor’s answer now promises nothing. Sell the seat twice.',
         start: ['off promises', 'delay S1 ann 10ms', 'delay ann S2 10ms', 'delay ann S3 10ms'],
+        timeline: { ...timeline, untilUs: 1270 * ms },
         prompt: 'Slow Ann’s links with the slider, so that her name arrives just after Bob’s prepare.',
         misses: [
           say(
