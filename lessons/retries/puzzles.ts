@@ -26,7 +26,7 @@ import {
   someOffline,
   waveIsRejected,
 } from './conditions';
-import { chart, longChart } from './timeline';
+import { chart, longChart, phonesOnline } from './timeline';
 
 const maxCalls = (atMost: number) => ({ number: 'calls', label: 'Calls', atMost });
 const maxSeconds = (atMost: number) => ({
@@ -87,7 +87,7 @@ export default definePuzzles(
       'Crash the service, and watch what happens after it is back.',
     ],
     scenario: liveScores,
-    chart: { ...chart, line: { label: 'offline', capacity: 25 } },
+    chart: { ...chart, line: phonesOnline },
     healthy: 'If the scores stop, each phone calls to reconnect. If that fails, it waits 1 s and retries.',
     slider: 'down',
     faultDurationUs: second,

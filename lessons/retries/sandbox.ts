@@ -13,7 +13,7 @@ import {
   phonesStillWait,
   waveIsRejected,
 } from './conditions';
-import { longChart } from './timeline';
+import { longChart, phonesOnline } from './timeline';
 
 const arePhonesOff = now.node('phones', { status: 'crashed' });
 const isBlocked = run.hasFacts({ isBlocked: true });
@@ -43,7 +43,7 @@ export default defineSandbox({
     knobs: { wait: 'full jitter', 'first-wait': 2, growth: 100, 'longest-wait': 8 },
     params: { firstCallJitterUs: 2 * second },
   },
-  chart: { ...longChart, title: 'Arrivals/s', stepUs: second, max: 50 },
+  chart: { ...longChart, title: 'Arrivals/s', stepUs: second, line: phonesOnline },
   slider: 'down',
   faultDurationUs: second,
   canResizeFaults: true,

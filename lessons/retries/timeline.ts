@@ -3,7 +3,7 @@ import { ms, second } from '#/course/author';
 /** Shows whether the calls reach the service in waves, of which most find no room, or spread out over time. */
 export const chart = {
   // A call that is lost on its way, or at a crashed service, isn't counted.
-  title: 'Calls received',
+  title: 'Arrivals',
   // A quarter of the time between two waves, so that their bars are evenly spaced.
   stepUs: 550 * ms,
   max: 100,
@@ -14,6 +14,8 @@ export const chart = {
   ],
   band: { param: 'rejectsAll', label: 'down' },
 } as const;
+
+export const phonesOnline = { label: 'online', node: 'phones', clients: 100 };
 
 /** For long outages, in which calls with jitter are few per second. */
 export const longChart = { ...chart, stepUs: 2 * second };

@@ -10,7 +10,7 @@ import { loadCoursePuzzle } from './course-puzzles.fixture';
 
 const loaded = await loadCoursePuzzle<DefendPuzzle>('retries', 'break-up-the-waves');
 const { puzzle, module } = loaded;
-const chart = { ...(puzzle.chart as Chart), line: { label: 'offline' } };
+const chart = { ...(puzzle.chart as Chart), line: { label: 'online', node: 'phones', clients: 100 } };
 const { history } = runToEnd(puzzle.scenario, module);
 
 test('counts each wave by what became of its calls', () => {
@@ -22,7 +22,7 @@ test('counts each wave by what became of its calls', () => {
     '25,25,0',
     '25,0,0',
   ]);
-  expect(line.at(-1)).toEqual([10_500_000, 0]);
+  expect(line.at(-1)).toEqual([10_500_000, 100]);
   expect(bands).toEqual([{ label: 'down', fromUs: 0, toUs: 2_000_000 }]);
 });
 
@@ -30,9 +30,16 @@ test('leaves the band and the requests open in the middle of a run', () => {
   const firstSecond = history.filter(({ at }) => at < 1_000_000);
   expect(getChartData(chart, firstSecond, 0)).toMatchObject({
     bars: [{ total: 100 }],
-    line: [[0, 100]],
+    line: [[0, 0]],
     bands: [{ toUs: null }],
   });
+});
+
+test('counts every client while none has asked, and none while their node is down', () => {
+  expect(getChartData(chart, [], 0).line).toEqual([[0, 100]]);
+  const command = { verb: 'crash', node: 'phones' as NodeId, disk: 'kept' } as const;
+  const run = runToEnd(puzzle.scenario, module, {}, [{ at: 6_000_000, command }]);
+  expect(getChartData(chart, run.history, 0).line.at(-1)).toEqual([6_000_000, 0]);
 });
 
 test('keeps a band’s label and ends when a fault overlaps it', () => {

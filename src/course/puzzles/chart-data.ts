@@ -56,14 +56,17 @@ function listBars({ series, stepUs }: Chart, history: RunHistory, startUs: Micro
   return bars.sort((a, b) => a.index - b.index);
 }
 
-function listBacklog({ requests }: RunHistory, startUs: Micros): ChartData['line'] {
-  if (requests.length === 0) return [];
-  const changes = requests.flatMap(({ startedAt, endedAt }) => [
-    { at: startedAt, by: 1 },
-    ...(endedAt === null ? [] : [{ at: endedAt, by: -1 }]),
-  ]);
-  const counts = new Map<Micros, number>([[0, 0]]);
-  let count = 0;
+function listIdleClients(node: string, clients: number, history: RunHistory, startUs: Micros) {
+  const listChanges = (from: Micros, to: Micros | null, by: number) => [
+    { at: from, by: -by },
+    ...(to === null ? [] : [{ at: to, by }]),
+  ];
+  const changes = [
+    ...history.requests.flatMap((r) => (r.node === node ? listChanges(r.startedAt, r.endedAt, 1) : [])),
+    ...history.outages.flatMap((o) => (o.node === node ? listChanges(o.from, o.to, clients) : [])),
+  ];
+  const counts = new Map<Micros, number>([[0, clients]]);
+  let count = clients;
   for (const { at, by } of changes.sort((a, b) => a.at - b.at)) {
     count += by;
     counts.set(Math.max(0, at - startUs), count);
@@ -80,7 +83,7 @@ function listArrivals(node: string, metrics: Metrics, startUs: Micros, stepUs: M
 
 function listLine({ line, stepUs }: Chart, history: RunHistory, metrics: Metrics | null, startUs: Micros) {
   if (!line) return [];
-  if (!line.node) return listBacklog(history, startUs);
+  if (line.clients) return listIdleClients(line.node, line.clients, history, startUs);
   return metrics ? listArrivals(line.node, metrics, startUs, stepUs) : [];
 }
 
@@ -125,7 +128,7 @@ function listBands(periods: Periods, startUs: Micros): Band[] {
  * @param events The history up to the moment that is shown.
  * @param startUs The virtual time at the chart's left edge.
  * @param history What the events contain, if the caller has it already.
- * @param metrics Up to the same moment. Only the line of a node needs them.
+ * @param metrics Up to the same moment. Only a line of arriving requests needs them.
  */
 export function getChartData(
   chart: Chart,

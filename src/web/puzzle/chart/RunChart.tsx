@@ -70,7 +70,7 @@ export const RunChart = memo(function RunChart(props: RunChartProps) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the history so far changes with the position.
   const data = useMemo(() => {
     const end = history && player.finishedRun();
-    const metrics = chart.line?.node ? (end?.metrics ?? player.metrics()) : null;
+    const metrics = chart.line && !chart.line.clients ? (end?.metrics ?? player.metrics()) : null;
     return getChartData(chart, history ?? player.history(), tryStartUs, end?.records, metrics);
   }, [chart, player, source]);
   const previous = usePreviousBars(data.bars, props);
