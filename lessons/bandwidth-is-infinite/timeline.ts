@@ -11,12 +11,12 @@ export default defineTimeline({
   arrows: [
     { on: doneIsSent, label: '', isDeciding: true, repeats: 'none' },
     { on: { type: 'sent', kind: 'take out' }, label: '' },
-    { on: picture(1), label: 'pictures' },
+    { on: picture(1), label: 'every 10th picture' },
     ...SAMPLES.map((on) => ({ on, label: '' })),
   ],
   bars: [],
   marks: [
-    ...SAMPLES.map((on) => ({ on, label: String(on.message) })),
+    ...SAMPLES.map((on) => ({ on, label: 'raw' })),
     { on: { ...doneIsSent, nth: 1 }, label: 'done', tone: 'ok' },
     { on: { ...burning, nth: 1 }, label: 'burnt', tone: 'harm', when: [isBurnt] },
     { on: { type: 'persisted', key: 'seen' }, label: '“Take it out”' },

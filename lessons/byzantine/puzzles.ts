@@ -100,7 +100,7 @@ export default definePuzzles(
     hints: ['Crashes and network faults only cause silence. What else can go wrong with a server?'],
     scenario: threeServers,
     variant: honest,
-    healthy: 'B and C hear “pay” from A, and again via each other. Both pay.',
+    healthy: 'A says “pay”. B and C repeat that to each other, and both pay.',
     slider: 'loss',
     action: hack,
     timeline,

@@ -9,7 +9,7 @@ export default defineTimeline({
     { on: { type: 'sent', kind: 'gossip', from: 'A', message: 1 }, isDeciding: true },
     { on: { type: 'sent', kind: 'write', from: 'bank' }, isDeciding: true },
     { on: { type: 'sent', kind: 'write' }, label: '' },
-    { on: { type: 'sent', kind: 'gossip' } },
+    { on: { type: 'sent', kind: 'gossip' }, label: '' },
     { on: { type: 'sent', kind: 'done' }, label: '' },
     { on: { type: 'sent', kind: 'time request' }, label: '' },
     { on: { type: 'sent', kind: 'time' } },

@@ -37,7 +37,7 @@ const workload = ['on', 'off'].map((value, i) => ({
 export const skew = picture.causality({
   lanes: [A, B],
   events: {
-    on: { at: receivesWrite('A'), label: '“on”, stamped', stamp: getStamp, tone: 'waiting' },
+    on: { at: receivesWrite('A'), label: '“on”, stamped', stamp: getStamp, tone: 'stored' },
     off: {
       at: receivesWrite('B'),
       label: 'then “off”, stamped',
@@ -172,11 +172,11 @@ export const stopwatch = picture.timeline({
       unit: 'ms',
       series: [
         { label: 'monotonic clock', tone: 'ok', getValue: readClock('monotonic') },
-        { label: 'wall clock', tone: 'waiting', getValue: readClock('wall') },
+        { label: 'wall clock', tone: 'stored', getValue: readClock('wall') },
       ],
     },
   ],
-  bands: [{ ...QUERY, text: 'the query', tone: 'stored' }],
+  bands: [{ ...QUERY, text: 'the query', tone: 'plain' }],
   verdict(facts) {
     const measured = facts.history.operations[0]?.observation?.value;
     const { wallUs, monotonicUs } = measured as Measurement;

@@ -20,7 +20,7 @@ export default defineTimeline({
       from: { type: 'persisted', key: 'store', contains: 'on' },
       until: [],
       label: 'lamp on',
-      tone: 'waiting',
+      tone: 'stored',
     },
     {
       from: { type: 'persisted', key: 'store', contains: 'off' },

@@ -164,10 +164,10 @@ export const bothBuy = picture.timeline({
   },
   lanes,
   messages: { list: labelUpdate('− cheese'), merged: labelReply('− cheese') },
-  marks: lanes.map((node) => ({ at: { ...edits(node), nth: 1 }, icon: 'receipt', tone: 'waiting' }) as const),
+  marks: lanes.map((node) => ({ at: { ...edits(node), nth: 1 }, icon: 'receipt', tone: 'stored' }) as const),
   notes: [
-    { at: edits('kim'), title: 'Kim buys the cheese.', text: 'It was on her list.', tone: 'waiting' },
-    { at: edits('sam'), title: 'Sam buys it too.', text: 'It was still on his list.', tone: 'waiting' },
+    { at: edits('kim'), title: 'Kim buys the cheese.', text: 'It was on her list.', tone: 'stored' },
+    { at: edits('sam'), title: 'Sam buys it too.', text: 'It was still on his list.', tone: 'stored' },
   ],
   verdict: () => [
     'They have bought two cheeses.',

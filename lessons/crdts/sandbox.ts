@@ -118,7 +118,6 @@ export default defineSandbox({
             {
               on: samConfirms,
               label: 'erases tombstone',
-              tone: 'waiting',
               when: [now.params({ keepsTombstones: false })],
             },
           ],

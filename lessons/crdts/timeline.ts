@@ -27,7 +27,7 @@ export default defineTimeline({
   ],
   bars: [
     ...[{ type: 'started' } as const, ...storesCheese].map(
-      (from) => ({ from, until: [], label: 'cheese', tone: 'waiting' }) as const,
+      (from) => ({ from, until: [], label: 'cheese', tone: 'stored' }) as const,
     ),
     { from: stores, until: [], label: 'no cheese', tone: 'plain' },
   ],

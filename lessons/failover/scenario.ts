@@ -87,7 +87,7 @@ export const fiveOrders = {
   params: { ordersPerSecond: 5 },
   knobs: adapt(base, {
     name: base.name,
-    knobs: { lag: { label: 'Copy delay (double for C)' } },
+    knobs: { lag: { label: 'Copy delay (C: 2×)' } },
   }).knobs.filter(({ id }) => id !== 'rate' && id !== 'downtime'),
 };
 

@@ -1,5 +1,5 @@
 import { defineTimeline, ms, not, run } from '#/course/author';
-import { copyForB, hasOrder, isLost, ORDER_IDS, receiptFromA } from './conditions';
+import { copyForB, hasFailedOver, hasOrder, isLost, ORDER_IDS, receiptFromA } from './conditions';
 
 /** An order that is sent again is saved by a later primary, and maybe under another number. */
 const EPOCHS = [1, 2, 3];
@@ -93,6 +93,24 @@ export function followOrder(name: keyof typeof ORDER_IDS, untilUs: number, { sho
 }
 
 const orders = Object.entries(ORDER_IDS);
+
+const followRaj = followOrder('Raj', 1200 * ms);
+const when = [not(hasFailedOver), run.has({ type: 'dropped' }, 0), run.counts('confirmed', 5)];
+
+/** Follows Raj's order. While nothing fails, it also has the other four, in thin lines. */
+export const openingTimeline = defineTimeline({
+  ...followRaj,
+  arrows: [
+    ...followRaj.arrows,
+    ...['order', 'saved', 'replicate'].map(
+      (kind) => ({ on: { type: 'sent', kind }, label: '', when }) as const,
+    ),
+  ],
+  marks: [
+    ...followRaj.marks,
+    ...orders.map(([label, id]) => ({ on: receiptFromA(id), label, tone: 'ok', when }) as const),
+  ],
+});
 
 /** Shows whose orders A has confirmed, and whose copies have left for B. */
 export const allOrders = defineTimeline({

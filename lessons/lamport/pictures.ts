@@ -145,7 +145,7 @@ const STEPS = ['order', 'pay', 'cook'];
 
 const toEntry = ({ job, step, number }: LogLine): LogEntry =>
   job === 'door'
-    ? { text: String(number), detail: 'door', tone: 'waiting', look: 'solid' }
+    ? { text: String(number), detail: 'door', tone: 'plain', look: 'solid' }
     : { text: String(number), detail: STEPS[step] as string, tone: job === 'pizza' ? 'stored' : 'ok' };
 
 export const notAHistory = picture.logs({
@@ -167,7 +167,7 @@ export const notAHistory = picture.logs({
   legend: [
     { text: 'pizza', tone: 'stored' },
     { text: 'taco', tone: 'ok' },
-    { text: 'the door', tone: 'waiting', look: 'solid' },
+    { text: 'the door', tone: 'plain', look: 'solid' },
   ],
   verdict: () => ['Every cause comes before its effects.', 'That is all that the timestamps promise.'],
   caption: 'The door opened last, but the log puts it before 5 other lines.',

@@ -26,7 +26,7 @@ export default defineTimeline({
       tone: 'stored',
     },
     { from: { type: 'started', node: 'B' }, until: [], label: 'off', tone: 'plain' },
-    { from: { ...turnsOn, node: 'B' }, until: [], label: 'on', tone: 'waiting' },
+    { from: { ...turnsOn, node: 'B' }, until: [], label: 'on', tone: 'stored' },
     { from: bobAsks, until: [{ type: 'completed' }], label: 'read', tone: 'stored' },
   ],
   marks: [

@@ -112,7 +112,7 @@ export default definePuzzles(
     ],
     scenario: backToBack,
     variant: withoutPromises,
-    healthy: 'Ann asks, and stores her name (attempt #1). Bob finds it, so he confirms her booking (#2).',
+    healthy: 'In attempt #1, Ann takes the free seat. In #2, Bob finds her name, and leaves the seat to her.',
     slider: 'latency',
     timeline,
     settleUs: 1600 * ms,

@@ -14,7 +14,7 @@ export const READS = {
 
 export const FOODS = [
   { idea: 'Pizza?', food: 'pizza', tone: 'stored' },
-  { idea: 'Sushi?', food: 'sushi', tone: 'ok' },
+  { idea: 'Sushi?', food: 'sushi', tone: 'plain' },
 ] as const;
 
 export const chooses = (plans: Record<string, string | null>) => run.hasFacts({ plans });

@@ -59,16 +59,16 @@ export const anomalies = picture.causality({
   lanes: ['Ann', 'Bob', 'Cem'],
   events: {
     ...writes,
-    'Ann reads': { at: reads('ann-looks'), label: 'reads', tone: 'waiting' },
-    'Cem reads': { at: reads('cem-looks'), label: 'reads', tone: 'waiting' },
-    'Bob reads': { at: reads('bob-looks'), label: 'reads', tone: 'waiting' },
+    'Ann reads': { at: reads('ann-looks'), label: 'reads', tone: 'plain' },
+    'Cem reads': { at: reads('cem-looks'), label: 'reads', tone: 'plain' },
+    'Bob reads': { at: reads('bob-looks'), label: 'reads', tone: 'plain' },
   },
   messages: { post: '' },
   outcomes: {
     label: 'What they read',
     get: (name, facts) =>
       facts.find(reads(`${name.toLowerCase()}-looks`))
-        ? { text: getRead(facts, name).join(' ') || 'nothing', tone: 'waiting' }
+        ? { text: getRead(facts, name).join(' ') || 'nothing', tone: 'plain' }
         : null,
   },
   verdict: (_, { anomaly }) => ['One copy would never show this.', EXAMPLES[anomaly].reason],

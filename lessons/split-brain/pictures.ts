@@ -15,8 +15,8 @@ const BOOKED_ONCE = 'the table is booked at most once';
 
 const takeover = { type: 'persisted', node: 'B', key: 'leads' } as const;
 const leaderBands = [
-  { text: 'leads', tone: 'ok', row: 'A', from: 0 },
-  { text: 'leads too', tone: 'ok', row: 'B', from: takeover },
+  { text: 'leads', tone: 'stored', row: 'A', from: 0 },
+  { text: 'leads too', tone: 'stored', row: 'B', from: takeover },
 ] as const;
 
 const stepDown = { type: 'persisted', node: 'A', key: 'leads', nth: 2 } as const;

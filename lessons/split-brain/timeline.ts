@@ -49,7 +49,7 @@ export const replicasTimeline = defineTimeline({
       from: { type: 'persisted', key: 'leads', contains: true },
       until: [{ type: 'persisted', key: 'leads' }, { type: 'crashed' }],
       label: 'leads',
-      tone: 'ok',
+      tone: 'stored',
       endLabel: 'steps down',
     },
   ],

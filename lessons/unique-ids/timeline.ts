@@ -15,7 +15,11 @@ export default defineTimeline({
       isDeciding: true,
     })),
     // The others would bury the two that collide.
-    { on: { type: 'sent', kind: 'order', from: 'B', nth: 1 }, label: 'orders', when: [not(isOverwritten)] },
+    {
+      on: { type: 'sent', kind: 'order', from: 'B', message: 1 },
+      label: 'orders',
+      when: [not(isOverwritten)],
+    },
     { on: { type: 'sent', kind: 'order' }, label: '', when: [not(isOverwritten)] },
   ],
   bars: [],

@@ -8,6 +8,6 @@ export default [
   dot(30, 39, 4, 'stored'),
   dot(76, 29, 4, 'ok'),
   dot(82, 41, 4, 'ok'),
-  dot(52, 13, 4, 'waiting'),
-  dot(52, 55, 4, 'waiting'),
+  dot(52, 13, 4, 'plain'),
+  dot(52, 55, 4, 'plain'),
 ];

@@ -2,10 +2,10 @@ import { defineTimeline, ms, run } from '#/course/author';
 import { isPizzaLost, toVersion } from './conditions';
 
 const PLANS = [
-  { value: 'pizza', writer: 'A', tone: 'ok' },
+  { value: 'pizza', writer: 'A', tone: 'stored' },
   { value: 'soup', writer: 'B', tone: 'plain' },
-  { value: 'sushi', writer: 'B', tone: 'waiting' },
-  { value: 'tacos', writer: 'C', tone: 'stored' },
+  { value: 'sushi', writer: 'B', tone: 'plain' },
+  { value: 'tacos', writer: 'C', tone: 'plain' },
 ] as const;
 
 const pizza = toVersion('pizza', 'A');

@@ -10,10 +10,10 @@ const oracle: SceneOracle = (run) => {
     run.result.text.startsWith('The order is cancelled') && !isCancelled && 'the order isn’t cancelled',
     ...['A', 'B'].map(
       (replica) =>
-        run.marks.some(
-          (mark) => mark.type === 'glyph' && mark.node === replica && mark.glyph === 'no-entry',
-        ) !==
-          (getStoredValue(run, replica) === 'cancelled') && `${replica} shows the wrong pizza`,
+        run.marks.some((mark) => mark.type === 'glyph' && mark.node === replica && mark.glyph === 'pizza') !==
+          (getStoredValue(run, replica) === 'ordered' &&
+            !getTexts(replica).some((text) => /^(waits|asks T)$/.test(text))) &&
+        `${replica} shows the wrong pizza`,
     ),
     getTexts('B').some((text) => text.includes(' beat ')) &&
       getStoredValue(run, 'B') !== 'ordered' &&

@@ -31,6 +31,6 @@ const oracle: SceneOracle = (run) => {
 export default oracle;
 
 export const laneOracle: LaneOracle = ({ label, texts }) => {
-  const value = texts.map((text) => /^(on|off) /.exec(text)?.[1]).find(Boolean);
+  const value = texts.map((text) => /^(on|off)$/.exec(text)?.[1]).find(Boolean);
   return label === (value ? `lamp ${value}` : '');
 };

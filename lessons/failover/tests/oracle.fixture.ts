@@ -57,11 +57,7 @@ const oracle: SceneOracle = (run) => {
 
 export default oracle;
 
-export const laneOracle: LaneOracle = ({ node, label, texts, marks }) => {
+export const laneOracle: LaneOracle = ({ node, label, marks }) => {
   if (node === 'shop') return !label;
-  // The mark of an order that only A has belongs to no node. The shop has another if it heard “saved” for a lost one.
-  const count = (tone: string) =>
-    marks.filter((mark) => mark.type === 'token' && mark.text === 'Raj' && mark.tone === tone).length;
-  const isOnlyOnA = count('waiting') > 0 || count('wrong') > 1;
-  return Boolean(label) === (texts.includes('Raj') || (node === 'A' && isOnlyOnA));
+  return Boolean(label) === marks.some(({ alt }) => alt?.startsWith(`${node} #`) && alt.endsWith('Raj'));
 };

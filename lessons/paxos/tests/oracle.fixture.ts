@@ -3,6 +3,10 @@ import { getBallotReasons } from '#/course/results/common-reasons.fixture';
 import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import { splitList } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+import type { Mark } from '#/engine/contracts';
+
+const isShownChosen = (marks: readonly Mark[], name: string) =>
+  marks.some(({ alt }) => alt === `${name} is chosen`);
 
 const oracle: SceneOracle = (run) => {
   const { history, params, marks, getTexts } = run;
@@ -22,7 +26,6 @@ const oracle: SceneOracle = (run) => {
     history.some(
       (item) => item.type === 'completed' && item.node === node && item.observation.value === name,
     );
-  const shownChoice = marks.find(({ alt }) => alt?.startsWith('chosen so far'))?.alt ?? '';
   const acceptors = ['S1', 'S2', 'S3'];
   const reasons: Reasons = {
     'A majority accepted “*”, so it is chosen, even though the proposers crashed.': (name) =>
@@ -58,7 +61,7 @@ const oracle: SceneOracle = (run) => {
     ...(['Ann', 'Bob'] as const).flatMap((name) => {
       const node = name.toLowerCase();
       return [
-        shownChoice.includes(name) !== chosen.has(name) && `is wrong about whether ${name} is chosen`,
+        isShownChosen(marks, name) !== chosen.has(name) && `is wrong about whether ${name} is chosen`,
         run.result.text.startsWith(`The seat is ${name}’s`) && !chosen.has(name) && `${name} isn’t chosen`,
         getTexts(node).includes('My seat') && !wasTold(node, name) && `${name} wasn’t given the seat`,
       ];
@@ -69,11 +72,11 @@ const oracle: SceneOracle = (run) => {
 
 export default oracle;
 
-export const laneOracle: LaneOracle = ({ node, label, allTexts }) => {
+export const laneOracle: LaneOracle = ({ node, label, allTexts, marks }) => {
   if (!node.startsWith('S')) return !label;
   // The servers share a lane, which shows the latest acceptance.
   const accepted = allTexts.flatMap((text) => /^#\d+ (“\w+”)$/.exec(text)?.[1] ?? []);
-  const chosen = allTexts.flatMap((text) => /^Chosen: (Ann|Bob)$/.exec(text)?.[1] ?? []);
+  const chosen = ['Ann', 'Bob'].filter((name) => isShownChosen(marks, name));
   if (chosen.length === 1) return label === `“${chosen[0]}”`;
   return label ? accepted.includes(label) : accepted.length === 0;
 };

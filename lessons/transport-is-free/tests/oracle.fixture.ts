@@ -14,7 +14,8 @@ const oracle: SceneOracle = (run) => {
     );
   const bytes = getValues('billed').reduce<number>((sum, value) => sum + Number(value), 0);
   const isBill = (text: string) => Math.abs(Number.parseFloat(text.slice(1)) - 0.00009 * bytes) < 0.006;
-  const news = new Set(getValues('shown')).size;
+  // Number 0 is “not yet”, which Nora knew from the start.
+  const news = new Set(getValues('shown').filter((number) => number !== 0)).size;
   const repeats = getValues('no news').length + getValues('shown').length - news;
   const texts = marks.flatMap((mark) => (mark.type === 'text' ? mark.text : []));
   const ticks = marks.filter((mark) => mark.type === 'token' && mark.glyph === 'tick');

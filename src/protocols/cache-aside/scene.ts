@@ -1,4 +1,4 @@
-/** The scene of a price change: a price tag in the database, its copy in a shop window, and what the visitors saw. */
+/** The scene of a price change: a price tag in the database, its copy in the cache, and what the visitors saw. */
 
 import type {
   GlyphName,
@@ -24,9 +24,8 @@ const getState = <State>({ view }: SceneRun, role: string) =>
   getNodeState<State>(getRoleNodes(view, role)[0]);
 
 /** The visitors stand in a column, in one row for each answer. */
-const VISITORS = { x: 60, top: 46, height: 230, pitch: 62, faceSize: 42, facesPerRow: 3 };
+const VISITORS = { x: 60, top: 46, height: 230, pitch: 84, faceSize: 42, facesPerRow: 3 };
 const VISITOR_NAMES = ['Ann', 'Ben', 'Cleo', 'Leo', 'Kim', 'Raj', 'Ivy', 'Dan', 'Cem'];
-const AWNING_SIZE = 33;
 
 interface Answer {
   readonly text: string;
@@ -122,7 +121,7 @@ function describeCache({ history }: SceneRun): { text: string; glyph?: GlyphName
   return { text: last.value === 'lease' ? 'lease cancelled' : 'delete arrived', glyph: 'bin' };
 }
 
-/** Draws a shop window, in which a pizza has the cached price, or no price. */
+/** Draws the cache, in which a pizza has the cached price, or no price. */
 function drawCache(run: SceneRun): Mark[] {
   const { at, mark, view, history } = run;
   const node = 'cache';
@@ -144,16 +143,7 @@ function drawCache(run: SceneRun): Mark[] {
         };
   const marks: (Mark | false)[] = [
     tone !== undefined && { type: 'body', node, tone },
-    ...[-1.5, -0.5, 0.5, 1.5].map(
-      (i): Mark => ({
-        type: 'glyph',
-        node,
-        at: at(node, AWNING_SIZE * i, -27),
-        glyph: 'awning',
-        size: AWNING_SIZE,
-      }),
-    ),
-    { type: 'text', node, at: at(node, 0, -22), text: tone ? 'Cache (stale)' : 'Cache', size: 15 },
+    { type: 'text', node, at: at(node, 0, -26), text: tone ? 'Cache (stale)' : 'Cache', size: 15 },
     { type: 'glyph', node, at: at(node, -35, 6), glyph: 'pizza', size: 36 },
     ...(price === null ? [gap] : drawPriceTag(node, slot, price, tone ?? 'stored')),
     note !== null && { type: 'text', node, text: note.text, size: 14, at: at(node, 0, 32), tone },

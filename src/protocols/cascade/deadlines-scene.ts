@@ -112,12 +112,12 @@ function drawWork(run: SceneRun): Mark[] {
   const speed = { words: [`${params.slowdown}×`, 'slower'], tone: 'fault' } as const;
   return [
     ...drawDatabase([x, ROWS.belt], undefined, isSlow ? speed : undefined),
-    drawText(node, [x + DATABASE_WIDTH / 2, ROWS.belt - 40], `${busyPercent} % busy`, {
-      size: 14,
-      align: 'end',
+    drawText(node, [x, ROWS.belt - 57], `${busyPercent} %`, {
+      size: 17,
       tone: 'stored',
       alt: `${busyPercent} % busy, can do ${capacity}/s`,
     }),
+    drawText(node, [x, ROWS.belt - 40], 'busy', { size: 14, tone: 'stored', alt: '' }),
   ];
 }
 

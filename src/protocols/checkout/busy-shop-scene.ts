@@ -257,12 +257,12 @@ export function drawPatterns(run: SceneRun): Mark[] {
     {
       type: 'token',
       node: 'shop',
-      at: at('shop', 0, -48 - height / 2),
+      at: at('shop', -20, -48 - height / 2),
       glyph: 'hourglass',
       text: 'no timeout',
       tone: 'waiting',
       look: 'solid',
-      size: others ? 15 : 17,
+      size: 15,
       height,
     },
   ];

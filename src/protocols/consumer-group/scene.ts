@@ -36,7 +36,7 @@ function drawPointer(run: SceneRun, node: string, offset: number, dy: number, to
   return {
     type: 'token',
     node,
-    at: [Math.min(x, end - 58), y + dy],
+    at: [Math.min(x, end - (dy < 0 ? 42 : 58)), y + dy],
     tail: [x, y],
     size: 14,
     height: 19,
@@ -54,7 +54,7 @@ function drawBroker(run: SceneRun): Mark[] {
     type: 'text',
     node,
     at: getSlot(run, node, log.length),
-    text: `no #${log.length} yet`,
+    text: 'end of log',
     size: 14,
     tone: 'plain',
     isLight: true,

@@ -19,10 +19,8 @@ import type { FailoverDisk, FailoverMessages, FailoverParams } from './types';
 const MAX_FULL_NAMES = 5;
 /** With more orders than this, cells and messages have no text. */
 const MAX_NAMED_ORDERS = 10;
-const [WIDTH, HEIGHT] = [416, 260];
-const ROW_WIDTH = 170;
-/** Moves each row outwards from its node, so that two rows don't read as one. */
-const ROW_SHIFT = 34;
+const [WIDTH, HEIGHT] = [440, 217];
+const ROW_WIDTH = 180;
 
 const PROGRESS_KEYS = ['orders placed', 'receipts', 'membership'];
 
@@ -31,54 +29,70 @@ const getLog = (database: NodeView) => getNodeDisk<FailoverDisk>(database).log ?
 const hasOneCopy = ({ view }: SceneRun, id: number) =>
   getRoleNodes(view, 'database').filter((node) => getLog(node).some((entry) => entry.id === id)).length === 1;
 
+/** True if an order needs no name on a disk: every disk has it, and no database has failed. */
+const isUnremarkable = ({ view, history }: SceneRun, id: number) =>
+  history.outages.length === 0 &&
+  getPrimaryNode(view)?.id === 'A' &&
+  getRoleNodes(view, 'database').every((node) => getLog(node).some((entry) => entry.id === id));
+
 const getHarm = ({ history, mark }: SceneRun, id: number) =>
   mark(
     history.requests.find((order) => order.id === id),
     undefined,
   );
 
-/** Returns a point between a node and the nearer side of the stage. */
-const getSide = ({ at }: SceneRun, node: string, dy: number, distance = 59) =>
-  at(node, at(node)[0] < WIDTH / 2 ? -distance : distance, dy);
+/** Places a label beside a node, towards the nearer side of the stage. */
+function placeBeside({ at }: SceneRun, node: string, dy: number, distance = 33) {
+  const isLeft = at(node)[0] < WIDTH / 2;
+  return {
+    at: at(node, isLeft ? -distance : distance, dy),
+    align: isLeft ? 'end' : 'start',
+    size: 15,
+  } as const;
+}
 
-/** Draws a row of orders between a node and the top or bottom of the stage. Only an order at risk stands out. */
+/**
+ * Draws a row of orders between a node and the top or bottom of the stage. Only an order at risk stands out.
+ * @param cells A cell with a glyph shows it instead of its customer's name.
+ */
 function drawRow(
   run: SceneRun,
   node: string,
   cells: readonly (Token & { id: number; alt: string })[],
 ): Mark[] {
   const count = getOrderCount(getRunParams<FailoverParams>(run.view));
-  const [x, y] = getSide(run, node, run.at(node)[1] < HEIGHT / 2 ? -46 : 46, ROW_SHIFT);
+  const [nodeX, nodeY] = run.at(node);
+  const x = nodeX < WIDTH / 2 ? ROW_WIDTH / 2 + 4 : WIDTH - ROW_WIDTH / 2 - 4;
+  const y = nodeY < HEIGHT / 2 ? 13 : HEIGHT - 13;
   const width = ROW_WIDTH / count;
   return [
     { type: 'token', node, at: [x, y], width: ROW_WIDTH, height: 25, look: 'tint' },
-    ...cells.map(
-      ({ id, alt, ...style }, i): Mark => ({
+    ...cells.map(({ id, alt, glyph, tone }, i): Mark => {
+      const at: Point = [x - ROW_WIDTH / 2 + width * (i + 0.5), y];
+      const isNamed = count <= MAX_NAMED_ORDERS;
+      if (glyph && isNamed) return { type: 'glyph', node, at, glyph, size: 21, alt };
+      return {
         type: 'token',
         // The cells that matter don't fade with a crashed database.
-        node: style.tone === 'stored' ? node : undefined,
-        at: [x - ROW_WIDTH / 2 + width * (i + 0.5), y],
+        node: tone === 'stored' ? node : undefined,
+        at,
         width: width - 1,
         height: 24,
-        size: 14,
-        look:
-          count <= MAX_NAMED_ORDERS && (style.tone === 'stored' || style.tone === 'ok') ? 'tint' : 'solid',
-        ...style,
-        ...(count <= MAX_NAMED_ORDERS && {
-          text: count <= MAX_FULL_NAMES ? getCustomer(id) : getCustomer(id).charAt(0),
-          alt,
-        }),
-      }),
-    ),
+        size: 15,
+        look: isNamed && (tone === 'stored' || tone === 'ok') ? 'tint' : 'solid',
+        tone,
+        ...(isNamed && { text: count <= MAX_FULL_NAMES ? getCustomer(id) : getCustomer(id).charAt(0), alt }),
+      };
+    }),
   ];
 }
 
 /** Titles A's log with what is special about it. */
 function drawLogTitle(run: SceneRun): Mark {
-  const label = { type: 'text', at: getSide(run, 'A', -68, ROW_SHIFT), size: 15 } as const;
+  const label = { type: 'text', ...placeBeside(run, 'A', -10) } as const;
   const lost = run.history.requests.filter((order) => order.outcome === 'ok' && run.mark(order, false));
   if (lost.length > 0)
-    return { ...label, text: `${lost.length} saved, then lost`, tone: run.mark(lost, undefined) };
+    return { ...label, text: `${formatCount(lost.length, 'order')} lost`, tone: run.mark(lost, undefined) };
   const log = run.view.nodes.filter(({ id }) => id === 'A').flatMap(getLog);
   const uncopied = log.filter(({ id }) => hasOneCopy(run, id));
   return uncopied.length > 0
@@ -88,14 +102,20 @@ function drawLogTitle(run: SceneRun): Mark {
 
 function drawRole(run: SceneRun, database: NodeView): Mark[] {
   const node = database.id;
-  const label = { type: 'text', node, at: getSide(run, node, 10), size: 15 } as const;
+  const label = { type: 'text', node, ...placeBeside(run, node, node === 'A' ? 12 : 4) } as const;
   if (!getNodeDisk<FailoverDisk>(database).membership?.isPrimary)
     return [{ ...label, text: 'replica', isLight: true }];
   if (database.status === 'crashed' || getPrimaryNode(run.view) !== database)
-    return [{ ...label, at: getSide(run, node, -8, 68), text: 'old primary', isLight: true }];
+    return [{ ...label, text: 'old primary', isLight: true }];
   return [
     { type: 'body', node, tone: 'stored' },
-    { type: 'glyph', node, at: getSide(run, node, -11), glyph: 'crown', size: 24 },
+    {
+      type: 'glyph',
+      node,
+      at: placeBeside(run, node, node === 'A' ? 11 : 2, 104).at,
+      glyph: 'crown',
+      size: 24,
+    },
     { ...label, text: 'primary' },
   ];
 }
@@ -111,6 +131,7 @@ function drawDatabase(run: SceneRun, database: NodeView): Mark[] {
       getLog(database).map(({ id }, i) => ({
         id,
         alt: `${node} #${i + 1}: ${getCustomer(id)}`,
+        glyph: isUnremarkable(run, id) ? 'parcel' : undefined,
         tone: getHarm(run, id) ?? (node === 'A' && hasOneCopy(run, id) ? 'waiting' : 'stored'),
       })),
     ),
@@ -122,13 +143,13 @@ function drawCustomer(run: SceneRun, shop: NodeView): Mark[] {
   const { receipts = [] } = getNodeDisk<FailoverDisk>(shop);
   const lost = receipts.find(({ id }) => getHarm(run, id));
   const name = getCustomer((lost ?? receipts.at(-1))?.id ?? 1);
-  const at = getSide(run, shop.id, -2);
+  const at = run.at(shop.id, -54, 21);
   const marks: Mark[] = [
-    { type: 'person', at, name, mood: lost ? 'upset' : 'calm', size: 44 },
-    { type: 'text', at: run.at(shop.id, -100, 0), text: name, size: 15, alt: '' },
+    { type: 'person', at, name, mood: lost ? 'upset' : 'calm', size: 40 },
+    { type: 'text', ...placeBeside(run, shop.id, 24, 76), text: name, alt: '' },
   ];
   if (!lost) return marks;
-  return [...marks, { type: 'token', at: run.at(shop.id, -76, 46), text: 'It’s gone?!', size: 15, tail: at }];
+  return [...marks, { type: 'token', at: run.at(shop.id, -90, 62), text: 'It’s gone?!', size: 15, tail: at }];
 }
 
 function drawShop(run: SceneRun, shop: NodeView): Mark[] {
@@ -143,18 +164,16 @@ function drawShop(run: SceneRun, shop: NodeView): Mark[] {
       (text, i): Mark => ({
         type: 'text',
         node,
-        at: getSide(run, node, 18 * i - 8),
+        ...placeBeside(run, node, 18 * i + 10, 36),
         text,
-        size: 15,
         tone: 'waiting',
       }),
     ),
     {
       type: 'text',
       node,
-      at: getSide(run, node, -68, ROW_SHIFT),
+      ...placeBeside(run, node, -10, 36),
       text: 'Heard “saved”',
-      size: 15,
       isLight: true,
     },
     ...drawRow(
@@ -214,12 +233,12 @@ export const failoverScene: Scene = {
   maxBend: 8,
 
   place() {
-    const database = (at: Point): NodePlace => ({ at, shape: 'database', size: [50, 42] });
+    const database = (at: Point): NodePlace => ({ at, shape: 'database', size: [50, 40] });
     return {
-      shop: { at: [126, 77], shape: 'box', size: [56, 40] },
-      A: database([290, 77]),
-      B: database([290, 200]),
-      C: database([126, 200]),
+      shop: { at: [152, 48], shape: 'box', size: [56, 40] },
+      A: database([288, 48]),
+      B: database([288, 169]),
+      C: database([152, 169]),
     };
   },
 

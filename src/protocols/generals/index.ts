@@ -36,8 +36,8 @@ export const generals: ProtocolModule = {
   }),
   labels: generalsLabels,
   scenes: {
-    generals: createGeneralsScene(270),
-    'tall-generals': createGeneralsScene(370),
+    generals: createGeneralsScene(243),
+    'tall-generals': createGeneralsScene(350),
     'three-generals': threeGeneralsScene,
   },
   specs: { payments: paymentSpec },

@@ -136,7 +136,7 @@ function drawBill({ at }: SceneRun, { dollars, messages, receipts, late }: BillF
       (x): Mark => ({ type: 'token', at: [x, TABLE_Y + 2], width: 100, height: 4, look: 'solid' }),
     ),
     ...drawHeap('coin', dollars / (MESSAGES_PER_PAGE * DOLLARS_PER_MESSAGE), trackerX, areTiny ? 20 : 30),
-    { type: 'text', at: [trackerX, LABEL_Y + 1], size: 18, text: `Bill: ${formatDollars(dollars)}` },
+    { type: 'text', at: [trackerX - 4, LABEL_Y], size: 17, text: `Bill: ${formatDollars(dollars)}` },
     ...drawHeap('document', repeats / MESSAGES_PER_PAGE, phoneX, areTiny ? 18 : 30),
     {
       type: 'text',
@@ -150,7 +150,7 @@ function drawBill({ at }: SceneRun, { dollars, messages, receipts, late }: BillF
       { length: news },
       (_, i): Mark => ({
         type: 'token',
-        at: at('phone', 19 * i - 19, 35),
+        at: at('phone', 19 * (i - (Math.max(3, news) - 1) / 2), 35),
         glyph: 'tick',
         tone: 'ok',
         look: 'solid',

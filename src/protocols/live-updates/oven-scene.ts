@@ -5,14 +5,16 @@ import { asMessage, getNodeState } from '#/engine/contracts/selectors';
 import { second } from '#/engine/units';
 import type { ScreenState } from './roles';
 import { measureOven, type OvenFacts } from './spec';
-import type { UpdateMessages } from './types';
+import { EMPTY_CAPTION, type UpdateMessages } from './types';
 
 /** Playback fast-forwards from here until the pizza is done. */
 const WATCHED_FIRST_US = 9_000_000;
 
-const DOTS_PER_ROW = 12;
+const DOTS_PER_ROW = 14;
 /** Of the bar that shows what the camera sends, inside what the link can carry. */
 const GAUGE_WIDTH = 150;
+/** The pictures fly between its walls. */
+const PIPE = { at: [200, 118], width: 202, height: 44 } as const;
 
 /** By a picture's caption. The picture of an empty oven has none. */
 const PIZZAS: Readonly<Record<string, GlyphName>> = {
@@ -40,15 +42,32 @@ function drawOven(run: SceneRun, { isBurnt, isTakenOut, isDone, pizza, takenOutS
       size: 66,
     },
     { type: 'text', at: at('camera', 0, 66), text: state, size: 18, tone },
-    { type: 'text', at: [6, 212], align: 'start', text: time, isLight: true },
+    { type: 'text', at: [6, 208], align: 'start', text: time, isLight: true },
   ];
 }
 
-function drawTablet(run: SceneRun, { screen, sighting, isBurnt, isTakenOut }: OvenFacts): Mark[] {
-  const { view, at } = run;
-  const caption = (view.nodes[1] && getNodeState<ScreenState>(view.nodes[1])?.current?.text) ?? 'no picture';
+/** Returns the picture on the tablet. Once the oven is empty, it is the last one of the pizza, with its age on arrival. */
+function getPicture({ view, now, getRecentEntries }: SceneRun, { screen }: OvenFacts) {
+  const caption = view.nodes[1] && getNodeState<ScreenState>(view.nodes[1])?.current?.text;
+  if (!caption || !screen) return undefined;
+  if (caption !== EMPTY_CAPTION) return { caption, age: screen.age, isPast: false };
+  return getRecentEntries(now)
+    .flatMap((entry) => {
+      if (entry.type !== 'delivered') return [];
+      const { kind, body } = asMessage<UpdateMessages>(entry);
+      if (kind !== 'picture' || body.text === EMPTY_CAPTION) return [];
+      return { caption: String(body.text), age: Math.round((entry.at - body.at) / second), isPast: true };
+    })
+    .at(-1);
+}
+
+function drawTablet(run: SceneRun, facts: OvenFacts): Mark[] {
+  const { at } = run;
+  const { sighting, isBurnt, isTakenOut } = facts;
+  const picture = getPicture(run, facts);
+  const caption = picture?.caption ?? 'no picture';
   const glyph = PIZZAS[caption];
-  const samAt = at('tablet', 20, -82);
+  const samAt = at('tablet', 0, -77);
   const isSaved = isTakenOut && !isBurnt;
   const restingMood = isSaved ? 'pleased' : 'calm';
   const marks: Mark[] = [
@@ -60,29 +79,23 @@ function drawTablet(run: SceneRun, { screen, sighting, isBurnt, isTakenOut }: Ov
       size: 56,
     },
     { type: 'text', at: at('tablet', 0, -35), text: 'Tablet' },
-    {
-      type: 'glyph',
-      at: at('tablet', 0, 10),
-      glyph: glyph ?? 'pizza',
-      count: glyph ? 1 : 0,
-      size: 66,
-    },
+    ...(glyph ? [{ type: 'glyph', at: at('tablet', 0, 10), glyph, size: 66 } as const] : []),
     { type: 'text', at: at('tablet', 0, 66), text: caption.replace('pizza ', ''), size: 18 },
   ];
-  if (screen) {
-    const tone = screen.age > 2 ? 'waiting' : undefined;
+  if (picture) {
+    const tone = picture.age > 2 ? 'waiting' : undefined;
     marks.push({
       type: 'text',
-      at: [354, 212],
+      at: [394, 208],
       align: 'end',
-      text: `picture is ${screen.age} s old`,
+      text: `picture ${picture.isPast ? 'was' : 'is'} ${picture.age} s old`,
       isLight: !tone,
       tone,
     });
   }
-  // Once he holds a burnt pizza, or sees the empty oven, these words no longer fit.
+  // Once he holds a burnt pizza, these words no longer fit.
   if (sighting && glyph && !(isBurnt && isTakenOut)) {
-    const bubbleAt = at('tablet', -62, -88);
+    const bubbleAt = at('tablet', -88, -92);
     marks.push({ type: 'token', at: bubbleAt, text: 'Take it out', tail: samAt });
   }
   return marks.map((own) => ({ ...own, node: 'tablet' }));
@@ -95,31 +108,46 @@ function drawLink({ view }: SceneRun, { picture, bandwidth, missing }: OvenFacts
   const backlog = queued > 2 ? queued : 0;
   const sent = view.nodes[0]?.status === 'running' ? picture : 0;
   const carried = view.links[0]?.cut ? 0 : bandwidth;
-  const rates = { type: 'text', align: 'start', size: 15, isLight: true } as const;
-  const excess = sent > carried ? ({ tone: 'waiting', isLight: false } as const) : {};
-  const counts = { type: 'text', size: 15, tone: 'waiting' } as const;
-  const bar = { type: 'token', at: [6, 31], align: 'start' } as const;
+  const tone = sent > carried ? 'waiting' : 'stored';
+  const [x, y] = PIPE.at;
+  const label = { type: 'text', size: 15 } as const;
+  const gauge = { type: 'token', at: [x - GAUGE_WIDTH / 2, y + 36], align: 'start' } as const;
   const getWidth = (rate: number) => Math.max(2, (GAUGE_WIDTH * rate) / Math.max(1, sent, carried));
   return [
-    { ...bar, width: getWidth(carried), height: 16 },
-    { ...bar, width: getWidth(sent), height: 9, look: 'solid', tone: sent > carried ? 'waiting' : 'stored' },
-    { ...rates, at: [6, 12], text: `camera sends ${sent} kB/s`, ...excess },
-    { ...rates, at: [6, 50], text: `link can carry ${carried} kB/s` },
-    { ...counts, at: [180, 67], text: backlog > 0 ? `${backlog} pictures behind` : '' },
+    { ...gauge, width: getWidth(carried), height: 14 },
+    { ...gauge, width: getWidth(sent), height: 8, look: 'solid', tone },
+    ...[-1, 1].map(
+      (side): Mark => ({
+        type: 'token',
+        at: [x, y + (side * PIPE.height) / 2],
+        width: PIPE.width,
+        height: 3,
+        look: 'solid',
+      }),
+    ),
+    { ...label, at: [x, y + 54], text: `camera sends ${sent} kB/s`, tone },
+    { ...label, at: [x, y + 71], text: `link can carry ${carried} kB/s`, isLight: true },
+    {
+      ...label,
+      at: [106, y - 62],
+      align: 'start',
+      text: backlog > 0 ? `${backlog} pictures behind` : '',
+      tone: 'waiting',
+    },
     {
       type: 'dots',
-      at: [114, 82],
+      at: [111, y - 33],
       items: Array.from({ length: Math.min(backlog, 2 * DOTS_PER_ROW) }, () => ({
         tone: 'waiting',
         look: 'solid',
       })),
       size: 9,
       step: [12, 0],
-      rows: { length: DOTS_PER_ROW, step: [0, 12] },
+      rows: { length: DOTS_PER_ROW, step: [0, -12] },
     },
     {
-      ...counts,
-      at: [180, 186],
+      ...label,
+      at: [x, y + 90],
       text: missing > 0 ? `${missing} dropped` : '',
       tone: 'failed',
     },
@@ -127,11 +155,11 @@ function drawLink({ view }: SceneRun, { picture, bandwidth, missing }: OvenFacts
 }
 
 export const ovenScene: Scene = {
-  size: [360, 226],
+  size: [400, 218],
   maxBend: 10,
   place: () => ({
-    camera: { at: [52, 122], shape: 'box', size: [92, 100] },
-    tablet: { at: [308, 122], shape: 'box', size: [92, 100] },
+    camera: { at: [52, 118], shape: 'box', size: [92, 100] },
+    tablet: { at: [348, 118], shape: 'box', size: [92, 100] },
   }),
 
   draw(run) {

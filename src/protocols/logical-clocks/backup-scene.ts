@@ -1,6 +1,6 @@
 /** The scene of the backup: each step of Nora's order lands on an axis of timestamps, inside the backup or outside it. */
 
-import { pairs, ticks } from 'd3-array';
+import { pairs } from 'd3-array';
 import type { GlyphName, Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk } from '#/engine/contracts/selectors';
 import type { Micros } from '#/engine/sim';
@@ -12,18 +12,16 @@ import { isBefore, ZERO_TIME } from './timestamps';
 import type { ClockDisk, ClockMessages } from './types';
 
 const DIAL_PERIOD_US = 1_400_000;
-const DIAL_SIZE = 42;
+const DIAL_SIZE = 38;
 const STEP_SIZE = 28;
 const ARROW_INSET = 15;
 const STEP_GLYPHS: readonly GlyphName[] = ['receipt', 'banknote', 'pizza'];
 /** These times stand at these places, which leaves room for labels. Times beyond them shrink the scale. */
-const AXIS = { fromUs: 940_000, toUs: 1_340_000, left: 108, right: 264 };
+const AXIS = { fromUs: 940_000, toUs: 1_340_000, left: 108, right: 230 };
 /** The left and top edges of the backup's box, and the axis. */
-const [LEFT, TOP, BOTTOM] = [2, 99, 202];
+const [LEFT, TOP, BOTTOM] = [2, 97, 203];
 const LIGHT_TEXT = { type: 'text', size: 14, tone: 'plain', isLight: true } as const;
-const DISK: Mark = { type: 'glyph', at: [LEFT + 24, BOTTOM - 21], glyph: 'disk', size: 34 };
-const NORA_AT: Point = [393, 122];
-const WISH: Mark = { type: 'token', at: [296, 122], glyph: 'pizza', text: 'One, please', tail: NORA_AT };
+const RIGHT = 418;
 
 type GetX = (us: Micros) => number;
 
@@ -113,13 +111,18 @@ function drawMissing({ hasEnded, history, view, mark }: SceneRun, lineCount: num
   }));
 }
 
+const drawEmptyBackup = (x: number): Mark[] => [
+  { type: 'glyph', at: [x, 140], glyph: 'disk', size: 48 },
+  { type: 'text', at: [x, 178], text: 'no steps', size: 15, tone: 'stored', isLight: true },
+];
+
 export const backupScene: Scene = {
   size: [420, 222],
   maxBend: 10,
   place: () => ({
-    shop: placeCircle([60, 62], DIAL_SIZE),
-    payment: placeCircle([210, 62], DIAL_SIZE),
-    kitchen: placeCircle([360, 62], DIAL_SIZE),
+    shop: placeCircle([152, 60], DIAL_SIZE),
+    payment: placeCircle([272, 60], DIAL_SIZE),
+    kitchen: placeCircle([392, 60], DIAL_SIZE),
   }),
 
   draw(run) {
@@ -135,10 +138,20 @@ export const backupScene: Scene = {
     const getX: GetX = (us) =>
       Math.round(AXIS.left + ((AXIS.right - AXIS.left) * (us - fromUs)) / (toUs - fromUs));
     const isHarmed = run.mark(getLineWrites(run.history, lines), null) !== null;
-    const [width, height] = [getX(backupUs) - LEFT, BOTTOM + 20 - TOP];
+    const [width, height] = [getX(backupUs) - LEFT, BOTTOM + 19 - TOP];
     return [
-      // A rule sets the plot apart, so that its steps don't seem to belong to the clocks above them.
-      { type: 'token', at: [210, TOP - 7], width: 416, height: 3, look: 'tint' },
+      // Each server has a named row, so that a step doesn't seem to belong to the clock above it.
+      ...run.view.nodes.flatMap(({ id }, step): Mark[] => [
+        {
+          type: 'token',
+          at: [RIGHT, getRowY(step)],
+          align: 'end',
+          width: RIGHT - AXIS.left / 2,
+          height: 32,
+          look: 'tint',
+        },
+        { ...LIGHT_TEXT, at: [RIGHT - 6, getRowY(step)], align: 'end', text: run.getName(id), alt: '' },
+      ]),
       {
         type: 'token',
         at: [LEFT + width / 2, TOP + height / 2],
@@ -147,8 +160,10 @@ export const backupScene: Scene = {
         tone: 'stored',
         look: 'tint',
       },
-      // The label of the last step would cover it.
-      ...(lines[2]?.isInBackup ? [] : [DISK]),
+      // A step or an earlier clock reading would cover it.
+      ...(lines.some((line) => line.isInBackup || line.clock < getTime(line).l)
+        ? []
+        : drawEmptyBackup(LEFT + width / 2)),
       {
         type: 'text',
         at: [LEFT + 8, BOTTOM + 10],
@@ -157,26 +172,17 @@ export const backupScene: Scene = {
         tone: 'stored',
         text: `Backup to ${formatTime(backupUs)}`,
       },
-      { type: 'arrow', at: [LEFT, BOTTOM], to: [416, BOTTOM] },
-      { ...LIGHT_TEXT, at: [416, BOTTOM + 10], align: 'end', text: 'timestamp', alt: '' },
-      ...ticks(fromUs, toUs, 2)
-        .filter((us) => getX(us) > AXIS.left + 24)
-        .map((us): Mark => ({ ...LIGHT_TEXT, at: [getX(us), BOTTOM + 10], text: formatTime(us), alt: '' })),
-      ...run.view.nodes.flatMap(({ id }, step): Mark[] => [
-        ...drawClock(run, id, DIAL_SIZE, DIAL_PERIOD_US, { nameAt: run.at(id, 14, -53) }),
-        {
-          type: 'glyph',
-          node: id,
-          at: run.at(id, -6 - 4 * id.length, -53),
-          glyph: STEP_GLYPHS[step] ?? 'pizza',
-          size: 20,
-        },
-      ]),
+      { type: 'arrow', at: [LEFT, BOTTOM], to: [RIGHT, BOTTOM] },
+      { ...LIGHT_TEXT, at: [RIGHT - 12, BOTTOM + 11], align: 'end', text: 'timestamp', alt: '' },
+      ...run.view.nodes.flatMap(({ id }) =>
+        drawClock(run, id, DIAL_SIZE, DIAL_PERIOD_US, run.at(id, 0, -51)),
+      ),
       ...pairs(lines, (cause, line) => drawArrow(run, cause, line, getX)),
       ...lines.flatMap((line) => drawLine(run, line, getX)),
       ...drawMissing(run, lines.length),
-      { type: 'person', at: NORA_AT, name: 'Nora', mood: isHarmed ? 'upset' : 'calm', size: 46 },
-      ...(lines.length === 0 && !run.hasEnded ? [WISH] : []),
+      { type: 'text', at: [18, 9], text: 'Nora', size: 15, alt: '' },
+      { type: 'person', at: [19, 58], name: 'Nora', mood: isHarmed ? 'upset' : 'calm', size: 46 },
+      { type: 'arrow', at: [46, 60], to: run.at('shop', -26) },
     ];
   },
 

@@ -14,8 +14,6 @@ const DIAL_PERIOD_US = 1_000_000;
 const ROW_COUNT = 7;
 const JOB_GLYPHS: Readonly<Record<string, GlyphName>> = { pizza: 'pizza', taco: 'taco', door: 'door' };
 const SERVER_SIZE = 46;
-/** Stands where the link to Door would be. */
-const COOK: Mark = { type: 'person', at: [110, 210], name: 'Cook', mood: 'calm', size: 46 };
 
 const isByCounter = ({ params }: Pick<SceneRun, 'params'>) => params.sort === 'number';
 const formatReading = ({ clock }: LogLine) => `${Math.round(clock / 1000)}`.replace('-', '−');
@@ -39,11 +37,9 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
   const node = server.id;
   const at = run.at(node);
   const counter = getNodeState<ServerState>(server)?.number;
-  // A name above its server leaves room for a tag.
-  const nameAt = run.at(node, 0, at[1] < 120 ? -57 : 36);
   const alt = counter === undefined ? '' : `counter ${counter}`;
   return [
-    { type: 'text', node, at: nameAt, text: run.getName(node) },
+    { type: 'text', node, at: run.at(node, 0, 35), text: run.getName(node) },
     isByCounter(run)
       ? { type: 'text', node, at, text: `${counter ?? '–'}`, size: 22, tone: 'stored', alt }
       : { type: 'dial', node, at, size: SERVER_SIZE, periodUs: DIAL_PERIOD_US },
@@ -125,10 +121,10 @@ export const mergedLogScene: Scene = {
   size: [400, 250],
   maxBend: 14,
   place: () => ({
-    shop: placeCircle([28, 68], SERVER_SIZE),
-    payment: placeCircle([164, 68], SERVER_SIZE),
-    kitchen: placeCircle([164, 203], SERVER_SIZE),
-    door: placeCircle([28, 203], SERVER_SIZE),
+    shop: placeCircle([40, 50], SERVER_SIZE),
+    payment: placeCircle([168, 116], SERVER_SIZE),
+    kitchen: placeCircle([40, 182], SERVER_SIZE),
+    door: placeCircle([172, 206], SERVER_SIZE),
   }),
 
   draw(run) {
@@ -163,7 +159,6 @@ export const mergedLogScene: Scene = {
       ...run.view.nodes.flatMap((server) => drawServer(run, server)),
       { type: 'text', at: [list.lineX, 11], text: 'Merged log' },
       { type: 'text', at: [list.lineX, 30], text: order, size: 15, tone: 'plain', isLight: true },
-      ...(hasDoor ? [] : [COOK]),
       ...freeRows,
       ...drawArrows(run, lines, list),
       ...drawRows(run, lines, list),

@@ -158,10 +158,9 @@ export const listScene: Scene = {
     const summary = usesTombstones(params.merge)
       ? formatCount(body.tags.length + body.removed.length, 'change')
       : formatCount(getItems(body).length, 'item');
-    const lastWriterTone = body.last.replica === 'sam' ? 'ok' : 'stored';
     return {
       text: text.length > MAX_MESSAGE_LENGTH ? summary : text,
-      tone: hasTombstone ? 'plain' : lastWriterTone,
+      tone: hasTombstone ? 'plain' : 'stored',
       look: hasTombstone ? 'outline' : 'solid',
       size: 14,
     };

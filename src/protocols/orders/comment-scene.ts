@@ -13,19 +13,29 @@ import type { LedgerEntry, OrdersDisk } from './types';
 const MAX_COMMENTS = 3;
 const LABEL_TONES = { sending: 'waiting', sent: 'ok', 'not sent': 'failed', refused: 'failed' } as const;
 
-const PLACES = { phone: [76, 119], server: [344, 119] } as const;
+const PLACES = { phone: [76, 70], server: [344, 70] } as const;
 type Screen = keyof typeof PLACES;
 
 /** Returns the centre of a row on a node's screen. Row 1 is the first under the photo. */
-const onScreen = (node: Screen, row: number): Point => [PLACES[node][0], 105 + 25 * row];
+const onScreen = (node: Screen, row: number): Point => [PLACES[node][0], 66 + 25 * row];
 
-const drawScreen = (node: Screen, title: string, comments: readonly Token[]): Mark[] => [
-  { type: 'text', at: onScreen(node, -1.9), text: title },
-  { type: 'glyph', at: onScreen(node, -0.52), glyph: 'photo', size: 58 },
-  ...comments
-    .slice(0, MAX_COMMENTS)
-    .map((row, i): Mark => ({ type: 'token', at: onScreen(node, i + 1), width: 132, height: 23, ...row })),
-];
+function drawScreen(node: Screen, title: string, comments: readonly Token[]): Mark[] {
+  // A full list of comments takes the photo's place.
+  const isFull = comments.length >= MAX_COMMENTS;
+  return [
+    { type: 'text', at: onScreen(node, -1.9), text: title },
+    ...(isFull ? [] : [{ type: 'glyph', at: onScreen(node, -0.52), glyph: 'photo', size: 54 } as const]),
+    ...comments.slice(0, MAX_COMMENTS).map(
+      (row, i): Mark => ({
+        type: 'token',
+        at: onScreen(node, isFull ? i : i + 1),
+        width: 132,
+        height: 23,
+        ...row,
+      }),
+    ),
+  ];
+}
 
 function drawPhone(run: SceneRun, node: NodeView, comment: Comment | undefined): Mark[] {
   const { mark } = run;
@@ -42,7 +52,7 @@ function drawPhone(run: SceneRun, node: NodeView, comment: Comment | undefined):
   const order = Object.values(getNodeState<AppState>(node)?.orders ?? {}).at(-1);
   if (order && order.attempts > 1 && !comment?.falseStatus) {
     const text = `try ${order.attempts}, same key`;
-    marks.push({ type: 'text', at: onScreen('phone', 3.1), text, size: 16, isLight: true });
+    marks.push({ type: 'text', at: onScreen('phone', 3.5), text, size: 16, isLight: true });
   }
   if (comment) {
     const { label, request, shown, falseStatus } = comment;
@@ -64,7 +74,7 @@ function drawPhone(run: SceneRun, node: NodeView, comment: Comment | undefined):
       const text = `said “${getStatusLabel(falseStatus)}”`;
       marks.push({
         type: 'text',
-        at: onScreen('phone', 3.1),
+        at: onScreen('phone', 3.5),
         text,
         size: 16,
         tone: mark(request, 'plain'),
@@ -90,10 +100,10 @@ function drawServer(run: SceneRun, node: NodeView, hasLabel: boolean): Mark[] {
   const repeatRule = params.deduplication === 'never' ? '' : 'detects repeats';
   const rule = isClosed ? 'comments closed' : repeatRule;
   const marks: Mark[] = [
-    { type: 'text', at: at('server', -79, 66), align: 'end', text: rule, size: 14, isLight: true },
+    { type: 'text', at: at('server', -79, 56), align: 'end', text: rule, size: 14, isLight: true },
     ...drawScreen('server', title, rows),
   ];
-  if (rows.length < MAX_COMMENTS) {
+  if (rows.length < 2) {
     const text = rows.length > 0 ? 'friends see this' : 'no comments';
     marks.push({ type: 'text', at: onScreen('server', rows.length + 1.1), text, isLight: true });
   }
@@ -101,11 +111,11 @@ function drawServer(run: SceneRun, node: NodeView, hasLabel: boolean): Mark[] {
 }
 
 export const commentScene: Scene = {
-  size: [420, 198],
+  size: [420, 204],
   maxBend: 24,
   place: () => ({
-    phone: { at: PLACES.phone, shape: 'box', size: [148, 154] },
-    server: { at: PLACES.server, shape: 'box', size: [148, 154] },
+    phone: { at: PLACES.phone, shape: 'box', size: [148, 136] },
+    server: { at: PLACES.server, shape: 'box', size: [148, 136] },
   }),
 
   draw(run) {
@@ -113,8 +123,9 @@ export const commentScene: Scene = {
     const comment = measureComments(run.history).all.findLast(({ isForgotten }) => !isForgotten);
     const mood = getNodeDisk<OrdersDisk>(server).ledger?.length ? 'pleased' : 'calm';
     const nora: Mark[] = [
-      { type: 'person', at: [304, 21], name: 'Nora', mood, size: 42 },
-      { type: 'text', at: [330, 28], text: 'Nora', size: 16, align: 'start', isLight: true, alt: '' },
+      { type: 'arrow', at: [344, 139], to: [344, 157] },
+      { type: 'person', at: [344, 182], name: 'Nora', mood, size: 42 },
+      { type: 'text', at: [372, 188], text: 'Nora', size: 16, align: 'start', isLight: true, alt: '' },
     ];
     return [...drawPhone(run, phone, comment), ...drawServer(run, server, comment !== undefined), ...nora];
   },

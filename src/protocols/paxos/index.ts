@@ -34,8 +34,8 @@ export const paxos: ProtocolModule = {
   }),
   labels: paxosLabels,
   scenes: {
-    seat: createSeatScene(248),
-    'tall-seat': createSeatScene(380),
+    seat: createSeatScene(230),
+    'tall-seat': createSeatScene(350),
     ...Object.fromEntries(
       CLUSTER_SIZES.map((size) => [`cluster-${size}`, createPaxosScene(size, ['alice', 'bob'])]),
     ),

@@ -45,7 +45,7 @@ function drawAcceptor(run: SceneRun, acceptor: NodeView, { acceptances }: Consen
   const replaced = getAcceptedProposals(disk).findLast(({ value }) => value !== accepted?.value);
   const forgotten = findForgottenPromise(run, node);
   const guard = describeGuard(run, promised, accepted?.n ?? 0);
-  const text = { type: 'text', node, size: 14 } as const;
+  const text = { type: 'text', node, size: 15 } as const;
   const lines = [
     accepted
       ? { text: formatProposal(accepted), tone: 'stored' as const }
@@ -61,14 +61,14 @@ function drawAcceptor(run: SceneRun, acceptor: NodeView, { acceptances }: Consen
   ].filter((line) => !!line);
   return [
     { type: 'body', node, tone: 'stored' },
-    { ...text, at: at(node, -41, -21), text: run.getName(node) },
-    { type: 'glyph', node, at: at(node, -41, 11), glyph: 'seat', size: 38 },
+    { ...text, at: at(node, -49, -19), text: run.getName(node) },
+    { type: 'glyph', node, at: at(node, -49, 10), glyph: 'seat', size: 36 },
     ...(accepted
       ? [
           {
             type: 'person',
             node,
-            at: at(node, -41, 4),
+            at: at(node, -49, 4),
             name: accepted.value,
             mood: 'calm',
             size: 30,
@@ -76,7 +76,7 @@ function drawAcceptor(run: SceneRun, acceptor: NodeView, { acceptances }: Consen
         ]
       : []),
     ...lines.map(
-      (line, i): Mark => ({ ...text, at: at(node, 20, 18 * (i - (lines.length - 1) / 2)), ...line }),
+      (line, i): Mark => ({ ...text, at: at(node, 19, 17 * (i - (lines.length - 1) / 2)), ...line }),
     ),
   ];
 }
@@ -103,7 +103,7 @@ function describeAttempt(
   return text ? { text, tone } : null;
 }
 
-function drawProposer(run: SceneRun, proposer: NodeView, { chosen }: ConsensusFacts): Mark[] {
+function drawProposer(run: SceneRun, proposer: NodeView, { chosen, acceptances }: ConsensusFacts): Mark[] {
   const { at, mark, history } = run;
   const node = proposer.id;
   const name = run.getName(node);
@@ -115,6 +115,7 @@ function drawProposer(run: SceneRun, proposer: NodeView, { chosen }: ConsensusFa
   const speech = owner === null ? describeAttempt(run, node, state, chosen) : answer;
   const tone = mark(request, speech?.tone);
   const replies = state?.phase === 'prepare' || state?.phase === 'accept' ? state.responders.length : 0;
+  const isChosen = chosen.includes(name);
   const isLeft = node === 'ann';
   const marks: (Mark | false)[] = [
     {
@@ -125,18 +126,27 @@ function drawProposer(run: SceneRun, proposer: NodeView, { chosen }: ConsensusFa
       mood: tone === 'wrong' ? 'upset' : getMood(owner === null || isOwner ? request : undefined),
       size: 60,
     },
-    { type: 'text', node, at: at(node, 0, 42), text: name },
+    { type: 'text', node, at: at(node, 0, 46), text: name },
+    // A majority has accepted this name, which no node may know yet.
+    {
+      type: 'text',
+      at: at(node, 0, replies > 0 ? 82 : 64),
+      text: isChosen ? 'chosen' : '',
+      alt: `${name} is ${isChosen ? '' : 'not '}chosen`,
+      size: 15,
+      tone: isChosen ? mark(acceptances, 'ok') : undefined,
+    },
     replies > 0 && {
       type: 'text',
       node,
-      at: at(node, 0, 60),
+      at: at(node, 0, 64),
       text: formatCount(replies, 'reply', 'replies'),
-      size: 14,
+      size: 15,
       isLight: true,
       alt: `ballot ${state?.ballot}: ${replies} of 3 replies`,
     },
     // The customer keeps the ticket if the server crashes, so it doesn't fade.
-    isOwner && { type: 'glyph', at: at(node, 0, 70), glyph: 'ticket', size: 48 },
+    isOwner && { type: 'glyph', at: at(node, 0, 24), glyph: 'ticket', size: 34 },
     speech !== null && {
       type: 'token',
       node,
@@ -151,33 +161,20 @@ function drawProposer(run: SceneRun, proposer: NodeView, { chosen }: ConsensusFa
   return marks.filter((shown) => shown !== false);
 }
 
-/** Names what a majority has accepted, which no node may know yet. */
-function drawChosen({ at, mark }: SceneRun, { chosen, acceptances }: ConsensusFacts): Mark {
-  const names = chosen.join(', ');
-  return {
-    type: 'text',
-    at: [4, at('S3')[1] + 24],
-    align: 'start',
-    text: names && `Chosen: ${names}`,
-    alt: `chosen so far: ${names || 'nothing'}`,
-    tone: mark(acceptances, 'ok'),
-  };
-}
-
 const PERSON_BODY = { shape: 'none', size: [58, 58] } as const;
-const ACCEPTOR_BODY = { shape: 'box', size: [130, 66] } as const;
+const ACCEPTOR_BODY = { shape: 'box', size: [142, 60] } as const;
 const clusterScene = createPaxosScene(3, ['ann', 'bob']);
 
-/** @param height In stage units. Messages that wait for a tap need about 380. */
+/** @param height In stage units. Messages that wait for a tap need about 350. */
 export const createSeatScene = (height: number): Scene => ({
   ...clusterScene,
   size: [428, height],
   maxBend: 4,
   place: () => ({
     ann: { at: [31, height / 2], ...PERSON_BODY },
-    S1: { at: [214, 34], ...ACCEPTOR_BODY },
+    S1: { at: [214, 31], ...ACCEPTOR_BODY },
     S2: { at: [214, height / 2], ...ACCEPTOR_BODY },
-    S3: { at: [214, height - 34], ...ACCEPTOR_BODY },
+    S3: { at: [214, height - 31], ...ACCEPTOR_BODY },
     bob: { at: [397, height / 2], ...PERSON_BODY },
   }),
 
@@ -186,7 +183,6 @@ export const createSeatScene = (height: number): Scene => ({
     return [
       ...getRoleNodes(run.view, 'acceptor').flatMap((node) => drawAcceptor(run, node, facts)),
       ...getRoleNodes(run.view, 'proposer').flatMap((node) => drawProposer(run, node, facts)),
-      drawChosen(run, facts),
     ];
   },
 

@@ -63,18 +63,18 @@ const NARROW: Layout = {
 };
 
 const COMPACT: Layout = {
-  nora: spot(44, 150, 72),
-  statement: spot(62, 202, 15),
-  browser: spot(44, 66, 62),
-  window: spot(44, 66, 38),
-  browserName: spot(44, 14, 16),
-  receipt: spot(126, 144, 42),
-  answer: spot(126, 178, 16),
-  service: spot(334, 66, 62),
-  card: spot(334, 66, 40),
-  serviceName: spot(314, 14, 16),
-  charges: spot(318, 144, 54),
-  total: spot(318, 178, 16),
+  nora: spot(120, 143, 64),
+  statement: spot(83, 203, 15),
+  browser: spot(83, 66, 62),
+  window: spot(83, 66, 38),
+  browserName: spot(83, 14, 16),
+  receipt: spot(46, 131, 42),
+  answer: spot(46, 167, 15),
+  service: spot(335, 66, 62),
+  card: spot(335, 66, 40),
+  serviceName: spot(335, 14, 16),
+  charges: spot(335, 131, 54),
+  total: spot(335, 167, 15),
 };
 
 function drawBrowser(run: SceneRun, layout: Layout): Mark[] {
@@ -152,9 +152,16 @@ export const chargeScene: Scene = {
 /** Low enough for a puzzle's frame on a phone, even twice. */
 export const compactChargeScene: Scene = {
   ...chargeScene,
-  size: [380, 218],
+  size: [418, 218],
+  maxBend: 12,
   place: () => place(COMPACT),
-  draw: (run) => draw(run, COMPACT),
+  draw: (run) => [
+    // What each side knows is on a card that hangs from its node.
+    ...['browser', 'payment'].map(
+      (node): Mark => ({ type: 'token', at: run.at(node, 0, 75), width: 162, height: 88 }),
+    ),
+    ...draw(run, COMPACT),
+  ],
   drawMessage(message, run) {
     const token = chargeScene.drawMessage(message, run);
     return { ...token, size: token?.glyph ? 32 : 16 };

@@ -353,18 +353,18 @@ function drawCrowd(run: SceneRun): Mark[] {
 /** Low enough to stand above a chart: the app only names its rule, which must be modulo. */
 export const compactShardsScene: Scene = {
   ...shardsScene,
-  size: [418, 186],
+  size: [418, 181],
   maxBend: 14,
   place: (_, nodes) =>
     Object.fromEntries(
       nodes.map(({ id, role }, i): [string, NodePlace] => [
         id,
         role === 'app'
-          ? { at: [50, 100], shape: 'box', size: [96, 44] }
+          ? { at: [50, 98], shape: 'box', size: [96, 44] }
           : {
-              at: [208, 38 + (124 * (i - 1)) / (nodes.length - 2)],
+              at: [208, 38 + (122 * (i - 1)) / (nodes.length - 2)],
               shape: 'database',
-              size: [78, nodes.length > 4 ? 40 : 47],
+              size: [78, 40],
             },
       ]),
     ),

@@ -108,25 +108,17 @@ function drawNora(run: SceneRun): Mark[] {
   const at: Point = [114, 60];
   const trip = findRequest(run, 'site');
   const answer = trip && describeAnswer(trip);
+  const statuses = ITEMS.map(({ node }) => getDisk(run, node).status);
+  const harm = mark(trip, undefined);
+  const missing = ITEMS.filter((_, i) => harm && statuses[i] !== 'committed' && statuses[i] !== 'prepared');
   const parts = ITEMS.flatMap((item, i): Mark[] => {
-    const { status } = getDisk(run, item.node);
+    const status = statuses[i];
     const isBooked = status === 'committed';
-    const slot: Point = [24 + 43 * i, 60];
+    const slot: Point = [24 + 42 * i, 60];
     const glyph = { type: 'glyph', glyph: item.glyph, size: ITEM_SIZE } as const;
-    const tone = status === 'prepared' ? undefined : mark(trip, undefined);
     return [
-      ...(!isBooked && tone
-        ? [
-            { ...glyph, at: slot, count: 0, tone, alt: `Nora has no ${item.name}` },
-            {
-              type: 'text',
-              at: [slot[0] + (i === 0 ? 10 : -6), slot[1] + (i === 0 ? -28 : 30)],
-              text: `no ${item.name}`,
-              size: 15,
-              tone,
-              alt: '',
-            } as const,
-          ]
+      ...(missing.includes(item)
+        ? [{ ...glyph, at: slot, count: 0, tone: harm, alt: `Nora has no ${item.name}` }]
         : []),
       // It waits behind the participant's own drawing, so that it glides to Nora with the commit.
       ...(isBooked || status === 'prepared'
@@ -142,10 +134,15 @@ function drawNora(run: SceneRun): Mark[] {
     ];
   });
   // Nora holds what was booked, so she sees the gap beside it.
-  const statuses = ITEMS.map(({ node }) => getDisk(run, node).status);
   const hasHalfATrip = statuses.includes('committed') && statuses.some(isAborted);
   const mood = hasHalfATrip ? 'upset' : getMood(trip);
+  const title = missing[0] ? `no ${missing.length > 1 ? 'trip' : missing[0].name}` : 'her trip';
+  const tray: Mark[] = [
+    { type: 'token', at: [45, 60], width: 88, height: 48 },
+    { type: 'text', at: [45, 96], text: title, tone: missing[0] && harm, isLight: !missing[0], alt: '' },
+  ];
   return [
+    ...(missing[0] || statuses.includes('committed') ? tray : []),
     { type: 'person', at, name: 'Nora', mood, size: 50 },
     { type: 'arrow', at: [at[0] + 34, 58], to: run.at('site', -50, 6) },
     { type: 'text', at: [at[0], at[1] + 36], text: 'Nora', size: 16 },

@@ -157,11 +157,10 @@ describe('messages on one wire', () => {
 it('draws a handle on a clock’s hand only where it can be dragged', async () => {
   const run = await createRun('clocks', 0);
   const model = createStageModel(run, 'wide');
-  expect(JSON.stringify(createMotion(run, model, { turnableClocks: true }).draw(0))).toContain('--plum');
-  expect(
-    JSON.stringify(createMotion(run, model, { turnableClocks: 'B' }).draw(0)).match(/--plum/g),
-  ).toHaveLength(1);
-  expect(JSON.stringify(createMotion(run, model).draw(0))).not.toContain('--plum');
+  const [none = 0, ...others] = [false, 'B', true].map(
+    (turnableClocks) => createMotion(run, model, { turnableClocks }).draw(0).length,
+  );
+  expect(others).toEqual([none + 1, none + 2]);
 });
 
 it('tells a screen reader about the people, and the messages of a paused run', async () => {

@@ -12,11 +12,9 @@ import { describeScreenEvent } from './describe-event';
 import { CHAT_ROWS, CHAT_SCENE_SIZE, CHAT_WIDTH, layOutChat, placePhones } from './phone';
 
 const RESTAURANTS = [
-  { idea: 'Pizza?', glyph: 'pizza', tone: 'stored' },
-  { idea: 'Sushi?', glyph: 'sushi', tone: 'ok' },
+  { idea: 'Pizza?', glyph: 'pizza' },
+  { idea: 'Sushi?', glyph: 'sushi' },
 ] as const;
-/** Two suggestions and a reply. */
-const USUAL_ROWS = 3;
 
 const findRestaurant = (text: string | null) => RESTAURANTS.find(({ idea }) => idea === text);
 
@@ -35,7 +33,7 @@ function drawChat(run: SceneRun, phone: NodeView): Mark[] {
   const plan = getPlan(history.operations, node);
   const texts = hasCopy ? sortForReading(getNodePosts(phone)).map(({ text }) => text) : (read ?? []);
   const rows = texts.map((text): Row => {
-    const tone = findRestaurant(text)?.tone;
+    const tone = 'stored';
     const isUnread = read && !read.includes(text) && !calls.some(({ value }) => value === text);
     if (isUnread) return { text, tone, look: 'ghost', note: 'late' };
     return { text, tone, look: text === plan ? 'solid' : 'tint' };
@@ -52,11 +50,24 @@ function drawChat(run: SceneRun, phone: NodeView): Mark[] {
   } else if (!hasCopy && !read) rows.push({ text: 'no copy', look: 'ghost' });
   else if (read && rows.length === 0) rows.push({ text: 'read nothing', look: 'ghost' });
 
-  const { bubble, getRowPoint } = layOutChat(run, node, rows.length > USUAL_ROWS ? CHAT_ROWS : USUAL_ROWS);
+  const { bubble, getRowPoint } = layOutChat(run, node);
   const tone = mark([...calls, ...lost], undefined);
   const marks: Mark[] = tone ? [{ type: 'body', node, tone }] : [];
-  for (const [row, { note, ...token }] of rows.slice(0, CHAT_ROWS).entries()) {
-    marks.push({ ...bubble, ...token, at: getRowPoint(row, -CHAT_WIDTH / 2), align: 'start' });
+  // A full chat needs the title's row. Its owner stands beside it anyway.
+  const firstRow = rows.length < CHAT_ROWS ? 1 : 0;
+  if (firstRow > 0)
+    marks.push({
+      type: 'text',
+      node,
+      at: getRowPoint(0),
+      text: `${run.getName(node)}’s server`,
+      size: 14,
+      alt: '',
+    });
+  for (const [i, { note, ...token }] of rows.slice(0, CHAT_ROWS).entries()) {
+    const row = firstRow + i;
+    const width = note ? undefined : CHAT_WIDTH - 8;
+    marks.push({ ...bubble, ...token, at: getRowPoint(row, 4 - CHAT_WIDTH / 2), align: 'start', width });
     if (note)
       marks.push({ type: 'text', node, at: getRowPoint(row, 37), text: note, size: 14, isLight: true });
   }
@@ -70,11 +81,11 @@ function drawPerson(run: SceneRun, { id: node }: NodeView): Mark[] {
   const owner = drawOwner(getMood(requests.find((call) => call.node === node && call.outcome !== 'ok')));
   const restaurant = findRestaurant(getPlan(operations, node));
   if (!restaurant) return owner;
-  const { glyph, tone } = restaurant;
+  const { glyph } = restaurant;
   return [
     ...owner,
     { type: 'glyph', node, at: besideOwner(44), glyph, size: 40, alt: `chooses ${glyph}` },
-    { type: 'text', node, at: besideOwner(44, 30), text: glyph, size: 15, tone, alt: '' },
+    { type: 'text', node, at: besideOwner(44, 30), text: glyph, size: 15, isLight: true, alt: '' },
   ];
 }
 
@@ -100,10 +111,10 @@ export const dinnerScene: Scene = {
     const { kind, body } = asMessage<BroadcastMessages>(message);
     switch (kind) {
       case 'post':
-        return { text: formatPost(body), tone: findRestaurant(body.text)?.tone, look: 'solid', size: 15 };
+        return { text: formatPost(body), tone: 'stored', look: 'solid', size: 15 };
       case 'request': {
         const { text } = 'post' in body ? body.post : body;
-        return { text, tone: findRestaurant(text)?.tone };
+        return { text, tone: 'stored' };
       }
       case 'read':
         return { text: 'read' };

@@ -19,15 +19,10 @@ export function placePhones(left: string, middle: string, right: string): Record
 }
 
 /** Returns the parts of a phone's chat. Rows count from 0. */
-export function layOutChat({ at, getName }: SceneRun, node: string, rowCount = CHAT_ROWS) {
-  const rowHeight = CHAT_HEIGHT / rowCount;
-  const bubble = {
-    type: 'token',
-    node,
-    size: rowCount < CHAT_ROWS ? 16 : 14,
-    height: rowHeight - 2,
-  } as const;
-  const getRowPoint = (row: number, dx = 0) => at(node, dx, (row + 0.5 - rowCount / 2) * rowHeight);
+export function layOutChat({ at, getName }: SceneRun, node: string) {
+  const rowHeight = CHAT_HEIGHT / CHAT_ROWS;
+  const bubble = { type: 'token', node, size: 14, height: rowHeight - 2 } as const;
+  const getRowPoint = (row: number, dx = 0) => at(node, dx, (row + 0.5 - CHAT_ROWS / 2) * rowHeight);
 
   const side = Math.sign(at(node)[0] - CHAT_SCENE_SIZE[0] / 2);
   const [x, y] = side === 0 ? at(node, -84, 6) : at(node, 40 * side, 67);

@@ -14,7 +14,7 @@ import { isSameOrder, type LedgerEntry, type OrderStatus, type OrdersMessages } 
 import { createMarks, findNode, getCustomerMood, isRunning } from './order-marks';
 
 const MAX_PIZZAS = 9;
-const ROWS = { keys: 118, things: 155, bits: 198 };
+const ROWS = { keys: 121, things: 159, bits: 198 };
 const BIT_WIDTH = 14;
 const KEY_OWNERS = { phone: 'Nora’s', router: 'router’s', kitchen: 'Sam’s' };
 
@@ -127,11 +127,11 @@ function drawPizzas(node: Party, count: number): Mark[] {
   const { columnX } = PARTIES[node];
   const shown = Math.min(MAX_PIZZAS, count);
   const thing = { type: 'glyph', node, at: [columnX, ROWS.things] } as const;
-  if (shown === 0) return [{ ...thing, glyph: 'plate', size: 70 }];
-  if (shown === 1) return [{ ...thing, glyph: 'pizza', size: 54 }];
+  if (shown === 0) return [{ ...thing, glyph: 'plate', size: 58 }];
+  if (shown === 1) return [{ ...thing, glyph: 'pizza', size: 40 }];
   return Array.from({ length: shown }, (_, i): Mark => {
     const x = columnX + 21 * ((i % 5) - (Math.min(shown, 5) - 1) / 2 + (i < 5 ? 0 : 0.5));
-    const y = shown > 5 ? ROWS.things + (i < 5 ? -9 : 11) : ROWS.things;
+    const y = shown > 5 ? ROWS.things + (i < 5 ? -10 : 8) : ROWS.things;
     return { ...thing, at: [x, y], glyph: 'pizza', size: 36 };
   });
 }
@@ -190,7 +190,7 @@ function drawRouter(run: SceneRun): Mark[] {
     person([0, -13], 'Thief', 'calm', 46),
     glyph([0, -9], 'mask', 36),
     ...drawParty(run, 'router', hasCard ? ['Card stolen', mark(cardReads, 'plain')] : undefined),
-    { type: 'glyph', node: 'router', at: [PARTIES.router.columnX, ROWS.things], glyph: loot, size: 50, alt },
+    { type: 'glyph', node: 'router', at: [PARTIES.router.columnX, ROWS.things], glyph: loot, size: 40, alt },
     ...drawBits(run, 'router', digit),
   ];
 }

@@ -96,22 +96,18 @@ function drawStreet(run: SceneRun, node: string): Mark[] {
         ),
       ]
     : [formatCount(pizzas.length, 'pizza'), mark(pizzas, 'plain' as const)];
+  // A result counts the pizzas of both kitchens, so those of the closed one stay in sight.
+  const hasPast = isClosed && pizzas.length > 0;
+  const lift = hasPast ? 15 : 0;
   return [
     drawing === 'chef'
       ? person([0, -7], occupant === 'Sam' ? 'Sam' : 'Leo', 'calm', 38)
-      : glyph([0, -9], drawing, 36),
+      : glyph([0, -9 - lift / 3], drawing, 36 - (2 * lift) / 3),
     token([0, -41], run.getName(node), { ...SIGN, tone: getStreetTone(node) }),
-    text([0, 22], occupant, { size: 14, isLight: true }),
-    text([0, 41], count, { tone, size: 15 }),
-    // A result counts the pizzas of both kitchens, so those of the closed one stay in sight.
-    ...(isClosed && pizzas.length > 0
-      ? [
-          text([-50, -46], `${pizzas.length} baked here`, {
-            size: 14,
-            align: 'end',
-            isLight: true,
-          }),
-        ]
+    text([0, 22 - lift], occupant, { size: 14, isLight: true }),
+    text([0, 41 - 1.1 * lift], count, { tone, size: 15 }),
+    ...(hasPast
+      ? [text([0, 42], `${formatCount(pizzas.length, 'pizza')} before`, { size: 14, isLight: true })]
       : []),
   ];
 }
@@ -123,16 +119,16 @@ export const moveScene: Scene = {
     const phones = nodes.filter(({ role }) => role === 'app');
     const diameter = phones.length > 1 ? 64 : 72;
     const phone = (row: number): NodePlace => ({
-      at: [200, (240 * (row + 0.5)) / phones.length],
+      at: [193, (240 * (row + 0.5)) / phones.length],
       shape: 'circle',
       size: [diameter, diameter],
     });
-    const street = (at: Point): NodePlace => ({ at, shape: 'box', size: [88, 112] });
+    const street = (at: Point): NodePlace => ({ at, shape: 'box', size: [104, 112] });
     return {
       book: { at: [37, 120], shape: 'box', size: [70, 108] },
       ...Object.fromEntries(phones.map(({ id }, row) => [id, phone(row)])),
-      old: street([374, 58]),
-      new: street([374, 182]),
+      old: street([366, 58]),
+      new: street([366, 182]),
     };
   },
 
@@ -144,7 +140,8 @@ export const moveScene: Scene = {
 
   isIdleLink(a, b, run) {
     const [phone, other] = PHONES.includes(a) ? [a, b] : [b, a];
-    return PHONES.includes(phone) && STREETS.includes(other) && getCachedAddress(run, phone) !== other;
+    if (!PHONES.includes(phone) || !STREETS.includes(other)) return false;
+    return (getCachedAddress(run, phone) ?? getListedAddress(run)) !== other;
   },
 
   drawMessage(message, { getName }) {

@@ -1,4 +1,4 @@
-/** Orders over a lossy link: a column for each order, with its status in the app above the pizzas that Sam baked. */
+/** Orders over a lossy link: the app's list of statuses, opposite Sam's list of the pizzas that he baked. */
 
 import type { Mark, Point, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
@@ -8,17 +8,15 @@ import { isWaiting, measureOrders, type OrderHistory } from '../order-outcomes';
 import type { OrderId, OrdersDisk, OrdersMessages } from '../types';
 import { createMarks, getCustomerMood, isRunning } from './order-marks';
 
-/** By column. A table with more orders has no room for faces. */
+/** By row. A list with more orders has no room for faces. */
 const CUSTOMER_NAMES = ['Ann', 'Ben', 'Cleo', 'Dan'];
 const MAX_SLOTS = 6;
 const MAX_PILE = 3;
 /** How long a speech bubble stays, at least. */
 const BUBBLE_US = 60_000;
 
-const ROWS = { number: 136, status: 158, pizza: 190, count: 222 };
-
-const getColumnX = (index: number, count: number): number =>
-  214 + Math.min(80, 330 / count) * (index - (count - 1) / 2);
+/** Each list hangs from its node. `top` and `maxHeight` are those of its rows. */
+const LIST = { top: 100, width: 140, maxHeight: 140 };
 
 const getOrderNumber = (body: unknown) => (body as OrderId).orderNumber;
 
@@ -42,7 +40,7 @@ function drawBubble(run: SceneRun, node: string, text: string | undefined, tone:
   if (!text || !isRunning(run, node)) return [];
   const isApp = node === 'app';
   const options = { tone, align: isApp ? 'start' : 'end', size: 15, tail: run.at(node) } as const;
-  return [createMarks(run, node).token([isApp ? -34 : 34, -56], text, options)];
+  return [createMarks(run, node).token([isApp ? -34 : 34, -48], text, options)];
 }
 
 function describeStatus(order: OrderHistory): readonly [string, SceneTone] {
@@ -51,88 +49,69 @@ function describeStatus(order: OrderHistory): readonly [string, SceneTone] {
   return [order.status === 'pending' ? 'forgot' : 'gave up', 'failed'];
 }
 
-function drawStatus({ mark }: SceneRun, order: OrderHistory, x: number, size: number): Mark {
+function drawStatus({ mark }: SceneRun, order: OrderHistory, at: Point): Mark {
   const [text, tone] = describeStatus(order);
   const alt = `#${order.orderNumber} ${text}`;
-  return {
-    type: 'text',
-    node: 'app',
-    at: [x, ROWS.status],
-    text,
-    alt,
-    size,
-    tone: mark(order.request, tone),
-  };
+  return { type: 'text', node: 'app', at, text, alt, size: 15, tone: mark(order.request, tone) };
 }
 
-/**
- * @param order Undefined if the app has yet to place it.
- * @param hasFace Leaves room for the customer, and below a hungry one for their words.
- */
+/** @param order Undefined if the app has yet to place it. */
 function drawPizzas(
   { mark, hasEnded }: SceneRun,
   order: OrderHistory | undefined,
-  x: number,
-  hasFace: boolean,
+  [x, y]: Point,
+  size: number,
 ): Mark[] {
-  const [pizzaX, size, pileWidth] = hasFace ? [x + 17, 30, 8] : [x, 38, 16];
   const pizza = { type: 'glyph', node: 'kitchen', glyph: 'pizza', size } as const;
-  const hole: Mark = { ...pizza, at: [pizzaX, ROWS.pizza], count: 0 };
+  const hole: Mark = { ...pizza, at: [x - 15, y], count: 0 };
   if (!order || (order.entries.length === 0 && !hasEnded)) return [hole];
   const { entries, orderNumber, request } = order;
   const alt = `${formatCount(entries.length, 'pizza')} for order ${orderNumber}`;
-  const label = { node: 'kitchen', at: [x, ROWS.count], size: 15, alt } as const;
-  if (entries.length === 0 && hasFace) return [{ ...hole, alt, tone: mark(request, 'waiting') }];
+  const label = { node: 'kitchen', at: [x + 36, y], size: 15, alt } as const;
   if (entries.length === 0)
     return [hole, { ...label, type: 'text', text: 'none', tone: mark(request, 'waiting') }];
   const pile = entries.slice(0, MAX_PILE);
-  const spread = pileWidth / Math.max(1, pile.length - 1);
+  const spread = 14 / Math.max(1, pile.length - 1);
   const tone = mark(entries, 'stored' as const);
   return [
-    ...pile.map(
-      (_, i): Mark => ({ ...pizza, at: [pizzaX + spread * (i - (pile.length - 1) / 2), ROWS.pizza] }),
-    ),
+    ...pile.map((_, i): Mark => ({ ...pizza, at: [x - 15 + spread * (i - (pile.length - 1) / 2), y] })),
     entries.length > 1
       ? { ...label, type: 'token', text: `×${entries.length}`, tone, look: 'solid', height: 20 }
       : { ...label, type: 'text', text: 'baked', tone },
   ];
 }
 
-const drawHeading = (at: Point, text: string): Mark => ({
-  type: 'text',
-  at,
-  text,
-  size: 15,
-  isLight: true,
-  alt: '',
-});
-
-function drawTable(run: SceneRun, slots: readonly (OrderHistory | undefined)[]): Mark[] {
-  const headingX = getColumnX(0, slots.length) - 58;
-  const statusSize = slots.length < MAX_SLOTS ? 16 : 14;
+function drawLists(run: SceneRun, slots: readonly (OrderHistory | undefined)[]): Mark[] {
+  const { top, width, maxHeight } = LIST;
+  const columns = [run.at('app')[0], run.at('kitchen')[0]] as const;
+  const [appX, kitchenX] = columns;
+  const pitch = maxHeight / Math.max(CUSTOMER_NAMES.length, slots.length);
+  const height = pitch * slots.length;
   return [
-    drawHeading([headingX, ROWS.status], 'App'),
-    drawHeading([headingX, ROWS.count], 'Sam'),
-    ...slots.flatMap((order, i) => {
-      const x = getColumnX(i, slots.length);
+    ...columns.map((x): Mark => ({ type: 'token', at: [x, top + height / 2], width, height: height + 10 })),
+    ...slots.flatMap((order, i): Mark[] => {
+      const y = top + pitch * (i + 0.5);
       const name = slots.length > CUSTOMER_NAMES.length ? undefined : CUSTOMER_NAMES[i];
       const mood = getCustomerMood(order ? [order] : []);
+      const text = `#${order?.orderNumber ?? i + 1}`;
       return [
-        drawHeading([x, ROWS.number], `#${order?.orderNumber ?? i + 1}`),
-        ...(order ? [drawStatus(run, order, x, statusSize)] : []),
-        ...(name ? [{ type: 'person', at: [x - 18, ROWS.pizza], name, mood, size: 33 } as const] : []),
-        ...drawPizzas(run, order, x, name !== undefined),
+        ...columns.map(
+          (x): Mark => ({ type: 'text', at: [x - 52, y], text, size: 15, isLight: true, alt: '' }),
+        ),
+        ...(order ? [drawStatus(run, order, [appX - 5, y])] : []),
+        ...(name ? [{ type: 'person', at: [appX + 47, y], name, mood, size: 31 } as const] : []),
+        ...drawPizzas(run, order, [kitchenX, y], pitch - 5),
       ];
     }),
   ];
 }
 
 export const pizzasScene: Scene = {
-  size: [380, 246],
+  size: [420, 246],
   maxBend: 16,
   place: () => ({
-    app: { at: [40, 72], shape: 'circle', size: [68, 68] },
-    kitchen: { at: [340, 72], shape: 'circle', size: [68, 68] },
+    app: { at: [72, 62], shape: 'circle', size: [68, 68] },
+    kitchen: { at: [348, 62], shape: 'circle', size: [68, 68] },
   }),
 
   draw(run) {
@@ -153,7 +132,7 @@ export const pizzasScene: Scene = {
       app.text([0, 18], run.getName('app'), { size: 15 }),
       kitchen.person([0, -10], 'Sam', 'calm', 42),
       kitchen.text([0, 20], run.getName('kitchen'), { size: 15 }),
-      ...drawTable(run, slots),
+      ...drawLists(run, slots),
       ...drawBubble(run, 'app', resent && `No reply. #${resent.number} again`, 'waiting'),
       ...drawBubble(run, 'kitchen', answer, isBaked ? 'waiting' : 'ok'),
     ];

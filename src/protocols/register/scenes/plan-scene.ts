@@ -1,14 +1,6 @@
 /** The scene of a dinner plan on three phones: each phone's dishes with their versions, and how it compared them. */
 
-import type {
-  Mark,
-  NodePlace,
-  Point,
-  Scene,
-  SceneEvent,
-  SceneRun,
-  SceneTone,
-} from '#/engine/contracts/scene';
+import type { Mark, NodePlace, Point, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getRoleNodes } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
 import { formatCount, formatList } from '#/engine/text';
@@ -23,8 +15,6 @@ import { findLastMerge } from './find-last-merge';
 import { drawOwner, getFood, type Row } from './phones';
 
 const MAX_DISHES = 3;
-/** A plan's version has its author's colour, on every phone and message. */
-const WRITER_TONES: Readonly<Record<string, SceneTone>> = { A: 'ok', B: 'waiting', C: 'stored' };
 
 const dominates = ({ vector: a = {} }: Cell, { vector: b = {} }: Cell) =>
   Object.entries(b).every(([writer, count]) => (a[writer] ?? 0) >= count);
@@ -69,7 +59,6 @@ function getDishes(run: SceneRun, phone: NodeView, initial: string): readonly Ro
     return {
       text: String(version.value),
       note: formatStamp(first?.value ?? { versions: [version] }),
-      tone: WRITER_TONES[version.writer],
     };
   });
   const missing = getEdits(history, [...lostPlans, ...unshared]).flatMap((edit): Row[] => {
@@ -108,28 +97,28 @@ function drawPhone(run: SceneRun, phone: NodeView, initial: string): Mark[] {
         {
           type: 'glyph',
           node,
-          at: at(node, -54, dy),
+          at: at(node, -57, dy),
           glyph: getFood(text),
           size: pitch - 1,
           count: isMissing ? 0 : 1,
           tone: isMissing ? tone : undefined,
         },
-        { ...label, at: at(node, -41, dy), align: 'start', text, tone, isLight: true },
-        { ...label, at: at(node, 65, dy), align: 'end', text: note, tone },
+        { ...label, at: at(node, -40, dy), align: 'start', text, tone, isLight: true },
+        { ...label, at: at(node, 68, dy), align: 'end', text: note, tone: tone ?? 'stored' },
       ];
     }),
   ];
   const owner = getOwner(node, run);
   const side = node === 'B' ? 1 : -1;
-  const ownerAt = node === 'C' ? at(node, 96, 14) : at(node, 44 * side, 66);
-  if (owner) marks.push(drawOwner(run, owner.id, dishes, ownerAt, 48));
+  const ownerAt = node === 'C' ? at(node, 102, -4) : at(node, 56 * side, 62);
+  if (owner) marks.push(...drawOwner(run, owner.id, dishes, ownerAt));
   // The phone at the bottom has no room for a bubble.
   const text = node !== 'C' && getSpeech(run, phone);
   if (!text) return marks;
   const align = node === 'A' ? 'start' : 'end';
   return [
     ...marks,
-    { ...label, type: 'token', at: at(node, 68 * side, -55), align, tail: at(node), text, height: 22 },
+    { ...label, type: 'token', at: at(node, 77 * side, -55), align, tail: at(node), text, height: 22 },
   ];
 }
 
@@ -164,9 +153,8 @@ export const createPlanScene = (initial: string, [width, height]: Point): Scene 
   maxBend: 4,
 
   place() {
-    const phone = (at: Point): NodePlace => ({ at, shape: 'box', size: [138, 76] });
-    const x = width / 2;
-    return { A: phone([x - 110, 67]), B: phone([x + 110, 67]), C: phone([x, height - 39]) };
+    const phone = (at: Point): NodePlace => ({ at, shape: 'box', size: [156, 76] });
+    return { A: phone([81, 67]), B: phone([width - 81, 67]), C: phone([width / 2, height - 39]) };
   },
 
   draw: (run) => getRoleNodes(run.view, 'replica').flatMap((phone) => drawPhone(run, phone, initial)),
@@ -180,7 +168,7 @@ export const createPlanScene = (initial: string, [width, height]: Point): Scene 
       : {
           glyph: getFood(String(versions[0]?.value)),
           text: formatStamp(body.cell),
-          tone: WRITER_TONES[getLatestVersion(body.cell).writer],
+          tone: 'stored',
           size: 17,
         };
   },

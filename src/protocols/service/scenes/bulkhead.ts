@@ -24,7 +24,7 @@ function layOutPools({ view, at }: SceneRun) {
   const params = getRunParams<ServiceParams>(view);
   const { queued, running } = getJobs(getNodeState<ServerState>(view.nodes.find(({ id }) => id === 'shop')));
   const compartments: Compartment[] = params.layout === 'split' ? ['quick', 'heavy'] : ['all'];
-  const [width, height] = [92, 116 / compartments.length];
+  const [width, height] = [88, 114 / compartments.length];
   return compartments.map((name, i) => {
     const y = 10 + (i - (compartments.length - 1) / 2) * (height + 8);
     const { workers } = getPoolPolicy(params, name);
@@ -34,13 +34,13 @@ function layOutPools({ view, at }: SceneRun) {
     const places = Array.from({ length: workers }, (_item, k) =>
       at(
         'shop',
-        46 + ((k % columns) - (columns - 1) / 2) * pitch,
+        41 + ((k % columns) - (columns - 1) / 2) * pitch,
         y + (Math.floor(k / columns) - (rows - 1) / 2) * pitch,
       ),
     );
     const isOwn = ({ pool }: { pool: Compartment }) => pool === name;
     const jobs = { queued: queued.filter(isOwn), running: running.filter(isOwn) };
-    return { ...jobs, places, size: pitch - 4, queueAt: at('shop', -46, y + 10) };
+    return { ...jobs, places, size: pitch - 4, queueAt: at('shop', -44, y + 10) };
   });
 }
 
@@ -50,7 +50,7 @@ function drawShop(run: SceneRun): Mark[] {
   const pools = layOutPools(run);
   const { workers, queueCapacity } = getRunParams<ServiceParams>(run.view);
   return [
-    drawText(node, at(node, 0, -63), `Shop: ${formatCount(workers, 'worker')}`, { size: 15 }),
+    drawText(node, at(node, 0, -61), `Shop: ${formatCount(workers, 'worker')}`, { size: 15 }),
     ...pools.flatMap(({ places, size, queueAt: [x, y], queued, running }): Mark[] => [
       ...drawBelt(node, [x - BELT.width / 2, y], BELT.width),
       drawNote(node, [x, y + 13], queueCapacity === 0 ? 'no queue' : `queue: ${queued.length}`, {
@@ -64,7 +64,7 @@ function drawShop(run: SceneRun): Mark[] {
             type: 'token',
             node,
             at: at(node, 0, 12),
-            width: 196,
+            width: 180,
             height: 4,
             look: 'solid',
             alt: 'bulkhead',
@@ -101,8 +101,8 @@ export const bulkheadScene: Scene = {
   place: () => ({
     customers: { at: [39, 39], shape: 'none', size: [56, 44] },
     readers: { at: [39, 146], shape: 'none', size: [56, 44] },
-    shop: { at: [210, 107], shape: 'box', size: [196, 154] },
-    reviews: { at: [383, 107], shape: 'box', size: [66, 58] },
+    shop: { at: [226, 109], shape: 'box', size: [180, 150] },
+    reviews: { at: [384, 109], shape: 'box', size: [66, 58] },
   }),
 
   draw(run) {

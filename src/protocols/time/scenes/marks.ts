@@ -2,7 +2,7 @@
 
 import type { Mark, NodePlace, Point, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk } from '#/engine/contracts/selectors';
-import type { Json, Micros } from '#/engine/sim';
+import type { Micros } from '#/engine/sim';
 import { formatValue } from '#/engine/text';
 import { getCells } from '../replica';
 import { formatStamp } from '../timestamp';
@@ -20,24 +20,20 @@ export const drawClock = (
   node: string,
   size: number,
   periodUs: Micros,
-  {
-    name = run.getName(node),
-    nameAt = run.at(node, 0, -size / 2 - 23),
-    ...dial
-  }: { name?: string; nameAt?: Point } & Pick<Extract<Mark, { type: 'dial' }>, 'pin' | 'hasDigits'> = {},
+  nameAt = run.at(node, 0, -size / 2 - 23),
 ): Mark[] => [
-  { type: 'text', node, at: nameAt, text: name, size: 15 },
-  { type: 'dial', node, at: run.at(node), size, periodUs, ...dial },
+  { type: 'text', node, at: nameAt, text: run.getName(node), size: 15 },
+  { type: 'dial', node, at: run.at(node), size, periodUs },
+];
+
+/** Draws a clock inside a node's box. A dial has no rim of its own. */
+export const drawInnerClock = (dial: Omit<Extract<Mark, { type: 'dial' }>, 'type'>): Mark[] => [
+  { type: 'token', node: dial.node, at: dial.at, size: dial.size, look: 'outline' },
+  { type: 'dial', ...dial },
 ];
 
 export const getStored = ({ view }: SceneRun, replica: string) =>
   getCells(getNodeDisk(view.nodes.find(({ id }) => id === replica)))[''];
-
-/** Tells the two rival writes of a scene apart. */
-export function getValueTone(value: Json): SceneTone {
-  if (value === 'cancelled') return 'plain';
-  return value === 'on' ? 'waiting' : 'stored';
-}
 
 /** Returns red for a write that was harmed. */
 export const markWrite = ({ history, mark }: SceneRun, call: string, otherwise: SceneTone) =>
@@ -52,7 +48,7 @@ export function markStored(run: SceneRun, replica: string): SceneTone {
   const stored = getStored(run, replica);
   return run.mark(
     writes.slice(writes.findIndex(({ id }) => id === stored?.call) + 1),
-    stored ? getValueTone(stored.value) : 'plain',
+    stored ? 'stored' : 'plain',
   );
 }
 
@@ -73,14 +69,11 @@ export const drawStoreMessage: Scene['drawMessage'] = (message) => {
   const { kind, body } = asMessage<TimeMessages>(message);
   switch (kind) {
     case 'write':
-      return { text: formatValue(body.value), tone: getValueTone(body.value), look: 'solid' };
+      return { text: formatValue(body.value), tone: 'stored', look: 'solid' };
     case 'gossip': {
       const cell = body.cells[''];
       return cell
-        ? {
-            text: `${formatValue(cell.value)} ${formatStamp(cell.timestamp)}`,
-            tone: getValueTone(cell.value),
-          }
+        ? { text: `${formatValue(cell.value)} ${formatStamp(cell.timestamp)}`, tone: 'stored' }
         : null;
     }
     case 'done':

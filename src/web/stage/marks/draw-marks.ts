@@ -297,7 +297,9 @@ export function drawMark(mark: PlacedMark): readonly Shape[] {
       const { pin, periodUs } = mark;
       return [
         path(ticks.join(''), { stroke: '--edge', width: 1.5 }),
-        ...(pin ? [group(getCirclePoint(ORIGIN, radius, pin.readingUs / periodUs), drawToken(pin))] : []),
+        ...(pin
+          ? [group(getCirclePoint(ORIGIN, radius + 11, pin.readingUs / periodUs), drawToken(pin))]
+          : []),
       ];
     }
   }

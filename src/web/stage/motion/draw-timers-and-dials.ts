@@ -72,24 +72,13 @@ export function drawTimersAndDials(
     const offsetUs = isHeld
       ? turned.offsetUs
       : getClockReadings(nodeView, { from: view.at, at: now }).wall - now;
-    const wall = shownAt + offsetUs;
-    const turns = wall / mark.periodUs;
+    const turns = (shownAt + offsetUs) / mark.periodUs;
     const getHand = (at: number) => polylinePath([mark.at, getCirclePoint(mark.at, radius, at)]);
-    const digits: Shape = {
-      type: 'text',
-      text: String(Math.round(wall / 1000)),
-      size: 0.18 * mark.size,
-      isBold: true,
-      at: getCirclePoint(mark.at, 0.22 * mark.size, turns + 0.5),
-      align: 'middle',
-      fill: '--ink',
-    };
     const handle = circlePath(getCirclePoint(mark.at, radius, turns), 2.5 + mark.size / (isHeld ? 14 : 24));
     const hands = [
-      ...(mark.hasDigits ? [digits] : []),
       path(`${arcPath(mark.at, radius, trueTurns, turns)}L${mark.at.join(' ')}z`, {
-        fill: '--amber',
-        opacity: 0.35,
+        fill: '--plum',
+        opacity: 0.3,
       }),
       path(getHand(trueTurns), { stroke: '--ink-3', width: 1.5, dash: [2, 4] }),
       path(getHand(turns), { stroke: '--ink', width: 2 + mark.size / 50 }),
