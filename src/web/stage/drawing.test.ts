@@ -73,16 +73,36 @@ describe('a stream', () => {
     expect(monitor.thinning).toBe(thinning);
   });
 
-  it('keeps each kind of dot when thinned, and the same dots in the next model', async () => {
-    const run = await createRun('cascading', 8_000_000);
+  it('keeps each kind of dot when a swarm is thinned', async () => {
+    const run = await createRun('retries', 300_000);
     const motion = createMotion(run, createStageModel(run, 'wide'));
-    motion.draw(run.now());
-    run.seek(8_130_000);
     const [full, thin] = [motion.draw(run.now()), motion.draw(run.now(), 4)];
     expect(thin).toHaveLength(full.length);
     expect(listDots(thin).length).toBeLessThan(0.7 * listDots(full).length);
     expect(listDots(full)).toEqual(expect.arrayContaining(listDots(thin)));
-    expect(createMotion(run, createStageModel(run, 'wide')).draw(run.now(), 4)).toEqual(thin);
+  });
+
+  it.each([
+    ['cascading', 8_000_000],
+    ['retries', 170_000],
+  ])('keeps the dots of %s in the next model', async (name, atUs) => {
+    const run = await createRun(name, atUs);
+    const motion = createMotion(run, createStageModel(run, 'wide'));
+    motion.draw(run.now());
+    run.seek(atUs + 130_000);
+    const shapes = motion.draw(run.now(), 4);
+    expect(listDots(shapes)).not.toEqual([]);
+    expect(createMotion(run, createStageModel(run, 'wide')).draw(run.now(), 4)).toEqual(shapes);
+  });
+
+  it('keeps the dots of a narrow stream apart, even under overload', async () => {
+    const run = await createRun('timeouts', 0);
+    run.seek(4_000_000);
+    run.play();
+    const dots = listDots(createMotion(run, createStageModel(run, 'wide')).draw(run.now()));
+    const distances = dots.flatMap((one, i) => dots.slice(i + 1).map((other) => getDistance(one, other)));
+    expect(dots.length).toBeGreaterThan(5);
+    expect(Math.min(...distances)).toBeGreaterThan(9);
   });
 
   it.each(['wide', 'narrow'] as const)('has no dot beyond a cut in the %s layout', async (layout) => {

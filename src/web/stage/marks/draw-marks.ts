@@ -173,7 +173,16 @@ export function drawFlag(text: string, at: Point, look: FlagLook): Shape {
   ]);
 }
 
+/** The vertical radius of a cylinder's ends. */
+const getLidRadius = (height: number) => Math.min(12, height / 8);
+
 export function getBodyPath({ at, shape, size: [width, height] }: NodePlace, margin = 0): string {
+  if (shape === 'database') {
+    const [rx, ry] = [width / 2 + margin, getLidRadius(height) + margin];
+    const side = height - 2 * getLidRadius(height);
+    const drawEnd = (dx: number) => `a${rx} ${ry} 0 0 0 ${dx} 0`;
+    return `M${at[0] - rx} ${at[1] - side / 2}v${side}${drawEnd(2 * rx)}v${-side}${drawEnd(-2 * rx)}z`;
+  }
   const isRound = shape === 'circle' || (shape === 'none' && width === height);
   return isRound
     ? circlePath(at, width / 2 + margin)
@@ -192,14 +201,13 @@ export function drawBody(
     : { fill: isSolid ? fill : '--surface', stroke: colour, width: tone ? 3 : 2 };
   // On a darker grey, coloured text would lack contrast.
   const layers = isDown ? [{ fill: '--well' }, { fill: '--rule', opacity: 0.55 }, paint] : [paint];
-  if (place.shape !== 'database') return layers.map((layer) => path(getBodyPath(place), layer));
+  const body = layers.map((layer) => path(getBodyPath(place), layer));
+  if (place.shape !== 'database') return body;
   const [width, height] = place.size;
-  const [rx, ry] = [width / 2, Math.min(12, height / 8)];
-  const top = `M${place.at[0] - rx} ${place.at[1] - height / 2 + ry}`;
-  const [front, side] = [`a${rx} ${ry} 0 0 0 ${width} 0`, height - 2 * ry];
+  const [rx, ry] = [width / 2, getLidRadius(height)];
   return [
-    ...layers.map((layer) => path(`${top}v${side}${front}v${-side}a${rx} ${ry} 0 0 0 ${-width} 0z`, layer)),
-    path(top + front, {
+    ...body,
+    path(`M${place.at[0] - rx} ${place.at[1] - height / 2 + ry}a${rx} ${ry} 0 0 0 ${width} 0`, {
       ...paint,
       fill: undefined,
       ...(isSolid && !isDown && { stroke: onShape, width: 1.5 }),
