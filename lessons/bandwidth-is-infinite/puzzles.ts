@@ -61,7 +61,7 @@ export default definePuzzles(
     // The solution ends on a burnt pizza beside its perfect picture.
     scenario: { ...scenario, stop: { atUs: 97.5 * second } },
     variant: withPictures(100),
-    healthy: 'All is well: Sam sees that the pizza is done, and takes it out.',
+    healthy: 'Sam watches until the pizza is done. Then he takes it out.',
     slider: 'picture',
     timeline,
     settleUs: 17 * second,

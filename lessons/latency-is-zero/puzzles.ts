@@ -62,7 +62,7 @@ export default definePuzzles(
     ],
     scenario: { ...scenario, playbackUsPerSecond: 28 * ms },
     variant: { knobs: { distance: 3500 } },
-    healthy: 'All is well: Nora has her menu in half a second.',
+    healthy: 'The dishes load one by one. The whole menu takes half a second.',
     slider: 'distance',
     timeline,
     settleUs: 8 * second,

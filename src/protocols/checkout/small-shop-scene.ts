@@ -73,6 +73,8 @@ function drawLine(run: SceneRun, name: string, index: number, y: number): Mark[]
     const at: Point = [COLUMNS[column] + 20, column === 'customers' ? y + 8 : y];
     return [{ type: 'text', at, text, tone, size: 15, align: 'start', alt: `${name}: ${text}` }];
   };
+  const drawBlank = (column: Column, text: string) =>
+    drawNote(column, text).map((note) => ({ ...note, isLight: true, alt: '' }));
 
   const x = COLUMNS.customers;
   const isThanked = request?.outcome === 'ok';
@@ -94,7 +96,7 @@ function drawLine(run: SceneRun, name: string, index: number, y: number): Mark[]
   const savedTone = orderCount > 0 ? 'stored' : undefined;
   const drawOrderNote = (): Mark[] => {
     if (isOrderMissing) return drawNote('shop', saves.length > 0 ? 'order lost' : 'no order', orderTone);
-    if (orderCount === 0) return [];
+    if (orderCount === 0) return drawBlank('shop', 'not saved');
     if (orderCount > 1) return drawNote('shop', `${orderCount} orders`, orderTone);
     return isInOutbox ? drawNote('shop', 'in outbox', 'waiting') : drawNote('shop', 'saved', 'stored');
   };
@@ -133,7 +135,9 @@ function drawLine(run: SceneRun, name: string, index: number, y: number): Mark[]
     },
     ...(isParcelMissing || parcels.length > 1
       ? drawNote('warehouse', isParcelMissing ? missingText : `${parcels.length} parcels`, parcelTone)
-      : drawNote('warehouse', parcels.length > 0 && 'sent', mark(parcels, 'ok'))),
+      : []),
+    ...(parcels.length === 1 ? drawNote('warehouse', 'sent', mark(parcels, 'ok')) : []),
+    ...(parcels.length === 0 && !isParcelMissing ? drawBlank('warehouse', 'not sent') : []),
   ];
 }
 

@@ -29,12 +29,6 @@ const getLog = (database: NodeView) => getNodeDisk<FailoverDisk>(database).log ?
 const hasOneCopy = ({ view }: SceneRun, id: number) =>
   getRoleNodes(view, 'database').filter((node) => getLog(node).some((entry) => entry.id === id)).length === 1;
 
-/** True if an order needs no name on a disk: every disk has it, and no database has failed. */
-const isUnremarkable = ({ view, history }: SceneRun, id: number) =>
-  history.outages.length === 0 &&
-  getPrimaryNode(view)?.id === 'A' &&
-  getRoleNodes(view, 'database').every((node) => getLog(node).some((entry) => entry.id === id));
-
 const getHarm = ({ history, mark }: SceneRun, id: number) =>
   mark(
     history.requests.find((order) => order.id === id),
@@ -51,10 +45,7 @@ function placeBeside({ at }: SceneRun, node: string, dy: number, distance = 33) 
   } as const;
 }
 
-/**
- * Draws a row of orders between a node and the top or bottom of the stage. Only an order at risk stands out.
- * @param cells A cell with a glyph shows it instead of its customer's name.
- */
+/** Draws a row of orders between a node and the top or bottom of the stage. Only an order at risk stands out. */
 function drawRow(
   run: SceneRun,
   node: string,
@@ -67,10 +58,9 @@ function drawRow(
   const width = ROW_WIDTH / count;
   return [
     { type: 'token', node, at: [x, y], width: ROW_WIDTH, height: 25, look: 'tint' },
-    ...cells.map(({ id, alt, glyph, tone }, i): Mark => {
+    ...cells.map(({ id, alt, tone }, i): Mark => {
       const at: Point = [x - ROW_WIDTH / 2 + width * (i + 0.5), y];
       const isNamed = count <= MAX_NAMED_ORDERS;
-      if (glyph && isNamed) return { type: 'glyph', node, at, glyph, size: 21, alt };
       return {
         type: 'token',
         // The cells that matter don't fade with a crashed database.
@@ -102,7 +92,7 @@ function drawLogTitle(run: SceneRun): Mark {
 
 function drawRole(run: SceneRun, database: NodeView): Mark[] {
   const node = database.id;
-  const label = { type: 'text', node, ...placeBeside(run, node, node === 'A' ? 12 : 4) } as const;
+  const label = { type: 'text', node, ...placeBeside(run, node, node === 'A' ? 12 : -11) } as const;
   if (!getNodeDisk<FailoverDisk>(database).membership?.isPrimary)
     return [{ ...label, text: 'replica', isLight: true }];
   if (database.status === 'crashed' || getPrimaryNode(run.view) !== database)
@@ -112,7 +102,7 @@ function drawRole(run: SceneRun, database: NodeView): Mark[] {
     {
       type: 'glyph',
       node,
-      at: placeBeside(run, node, node === 'A' ? 11 : 2, 104).at,
+      at: placeBeside(run, node, node === 'A' ? 11 : -13, 104).at,
       glyph: 'crown',
       size: 24,
     },
@@ -122,7 +112,15 @@ function drawRole(run: SceneRun, database: NodeView): Mark[] {
 
 function drawDatabase(run: SceneRun, database: NodeView): Mark[] {
   const node = database.id;
+  const title: Mark = {
+    type: 'text',
+    ...placeBeside(run, node, 10),
+    text: 'Orders on disk',
+    isLight: true,
+    alt: '',
+  };
   return [
+    ...(node === 'A' ? [] : [title]),
     ...drawRole(run, database),
     { type: 'text', node, at: run.at(node, 0, 4), text: node, size: 19 },
     ...drawRow(
@@ -131,7 +129,6 @@ function drawDatabase(run: SceneRun, database: NodeView): Mark[] {
       getLog(database).map(({ id }, i) => ({
         id,
         alt: `${node} #${i + 1}: ${getCustomer(id)}`,
-        glyph: isUnremarkable(run, id) ? 'parcel' : undefined,
         tone: getHarm(run, id) ?? (node === 'A' && hasOneCopy(run, id) ? 'waiting' : 'stored'),
       })),
     ),

@@ -60,17 +60,17 @@ function drawQueue({ at, mark, history, params }: SceneRun, queue: NodeView): Ma
   const taker = getEffects<Attempt>(history, 'started').at(-1)?.value.worker;
   const timeout = formatDuration(Number(params.visibilityTimeoutUs));
   const marks: (Mark | false)[] = [
-    { ...label, at: at(node, 0, -28), text: 'Queue' },
+    { ...label, at: at(node, 0, -25), text: 'Queue' },
     { ...label, at: at(node, 0, -66), text: `timeout ${timeout}`, isLight: true },
-    ...drawBelt(node, at(node, -32, 24), 64),
+    ...drawBelt(node, at(node, -26, 26), 52),
     status === 'deleted' && { ...glyph, at: at(node), glyph: 'tick', size: 32, tone: 'ok' },
     (status === 'visible' || status === 'hidden') && {
       ...glyph,
-      at: at(node, 0, 2),
+      at: at(node, 0, 3),
       glyph: 'photo',
-      size: 46,
+      size: 42,
     },
-    status === 'hidden' && { ...glyph, at: at(node, 14, 3), glyph: 'lock', size: 36 },
+    status === 'hidden' && { ...glyph, at: at(node, 13, 6), glyph: 'lock', size: 30 },
     status === 'dead letter' && { ...glyph, at: at(node, 0, 2), glyph: 'bin', size: 36 },
     {
       ...label,
@@ -105,7 +105,7 @@ function drawWorker(run: SceneRun, worker: NodeView): Mark[] {
   const note = {
     type: 'token',
     node,
-    at: at(node, 0, node === 'A' ? 57 : -57),
+    at: at(node, 0, node === 'A' ? 59 : -59),
     tail: at(node),
     size: 14,
     height: 24,
@@ -197,8 +197,8 @@ export const bookScene: Scene = {
   maxBend: 14,
   place: () => ({
     queue: { at: [53, 120], shape: 'circle', size: [88, 88] },
-    A: { at: [208, 43], shape: 'circle', size: [72, 72] },
-    B: { at: [208, 197], shape: 'circle', size: [72, 72] },
+    A: { at: [210, 45], shape: 'circle', size: [77, 77] },
+    B: { at: [210, 195], shape: 'circle', size: [77, 77] },
     printer: { at: [363, 120], shape: 'circle', size: [68, 68] },
   }),
   draw: (run) => [

@@ -132,9 +132,12 @@ function drawBill({ at }: SceneRun, { dollars, messages, receipts, late }: BillF
   const newsText = `${news} with news${late > 0 ? `, up to ${late} s late` : ''}`;
   const [[trackerX], [phoneX]] = [at('tracker'), at('phone')];
   const marks: Mark[] = [
-    ...[trackerX, phoneX].map(
+    ...[...(dollars > 0 ? [trackerX] : []), ...(repeats > 0 ? [phoneX] : [])].map(
       (x): Mark => ({ type: 'token', at: [x, TABLE_Y + 2], width: 100, height: 4, look: 'solid' }),
     ),
+    ...(dollars > 0
+      ? []
+      : [{ type: 'glyph', at: [trackerX, TABLE_Y - 16], glyph: 'receipt', size: 38 } as const]),
     ...drawHeap('coin', dollars / (MESSAGES_PER_PAGE * DOLLARS_PER_MESSAGE), trackerX, areTiny ? 20 : 30),
     { type: 'text', at: [trackerX - 4, LABEL_Y], size: 17, text: `Bill: ${formatDollars(dollars)}` },
     ...drawHeap('document', repeats / MESSAGES_PER_PAGE, phoneX, areTiny ? 18 : 30),

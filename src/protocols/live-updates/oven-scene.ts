@@ -1,6 +1,6 @@
 /** The scene of the oven camera: the pizza as it is now, opposite the picture that has reached Sam. */
 
-import type { GlyphName, Mark, Scene, SceneRun } from '#/engine/contracts/scene';
+import type { GlyphName, Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeState } from '#/engine/contracts/selectors';
 import { second } from '#/engine/units';
 import type { ScreenState } from './roles';
@@ -13,8 +13,7 @@ const WATCHED_FIRST_US = 9_000_000;
 const DOTS_PER_ROW = 14;
 /** Of the bar that shows what the camera sends, inside what the link can carry. */
 const GAUGE_WIDTH = 150;
-/** The pictures fly between its walls. */
-const PIPE = { at: [200, 118], width: 202, height: 44 } as const;
+const LINK_MIDDLE: Point = [200, 118];
 
 /** By a picture's caption. The picture of an empty oven has none. */
 const PIZZAS: Readonly<Record<string, GlyphName>> = {
@@ -109,22 +108,13 @@ function drawLink({ view }: SceneRun, { picture, bandwidth, missing }: OvenFacts
   const sent = view.nodes[0]?.status === 'running' ? picture : 0;
   const carried = view.links[0]?.cut ? 0 : bandwidth;
   const tone = sent > carried ? 'waiting' : 'stored';
-  const [x, y] = PIPE.at;
+  const [x, y] = LINK_MIDDLE;
   const label = { type: 'text', size: 15 } as const;
-  const gauge = { type: 'token', at: [x - GAUGE_WIDTH / 2, y + 36], align: 'start' } as const;
+  const gauge = { type: 'token', at: [x - GAUGE_WIDTH / 2, y + 34], align: 'start' } as const;
   const getWidth = (rate: number) => Math.max(2, (GAUGE_WIDTH * rate) / Math.max(1, sent, carried));
   return [
     { ...gauge, width: getWidth(carried), height: 14 },
     { ...gauge, width: getWidth(sent), height: 8, look: 'solid', tone },
-    ...[-1, 1].map(
-      (side): Mark => ({
-        type: 'token',
-        at: [x, y + (side * PIPE.height) / 2],
-        width: PIPE.width,
-        height: 3,
-        look: 'solid',
-      }),
-    ),
     { ...label, at: [x, y + 54], text: `camera sends ${sent} kB/s`, tone },
     { ...label, at: [x, y + 71], text: `link can carry ${carried} kB/s`, isLight: true },
     {

@@ -113,7 +113,7 @@ function drawMissing({ hasEnded, history, view, mark }: SceneRun, lineCount: num
 
 const drawEmptyBackup = (x: number): Mark[] => [
   { type: 'glyph', at: [x, 140], glyph: 'disk', size: 48 },
-  { type: 'text', at: [x, 178], text: 'no steps', size: 15, tone: 'stored', isLight: true },
+  { type: 'text', at: [x, 178], text: 'empty', size: 15, tone: 'stored', isLight: true },
 ];
 
 export const backupScene: Scene = {
@@ -138,7 +138,7 @@ export const backupScene: Scene = {
     const getX: GetX = (us) =>
       Math.round(AXIS.left + ((AXIS.right - AXIS.left) * (us - fromUs)) / (toUs - fromUs));
     const isHarmed = run.mark(getLineWrites(run.history, lines), null) !== null;
-    const [width, height] = [getX(backupUs) - LEFT, BOTTOM + 19 - TOP];
+    const [width, height] = [getX(backupUs) - LEFT, BOTTOM - TOP];
     return [
       // Each server has a named row, so that a step doesn't seem to belong to the clock above it.
       ...run.view.nodes.flatMap(({ id }, step): Mark[] => [
@@ -166,7 +166,7 @@ export const backupScene: Scene = {
         : drawEmptyBackup(LEFT + width / 2)),
       {
         type: 'text',
-        at: [LEFT + 8, BOTTOM + 10],
+        at: [LEFT + 2, BOTTOM + 11],
         align: 'start',
         size: 14,
         tone: 'stored',

@@ -89,7 +89,7 @@ function drawSite(run: SceneRun): Mark[] {
       type: 'text',
       node,
       at: at(node, 0, 28),
-      text: params.keepsLog ? 'log' : 'no log',
+      text: params.keepsLog ? 'its log' : 'no log',
       isLight: true,
     },
     text !== undefined && {
@@ -111,7 +111,7 @@ function drawSite(run: SceneRun): Mark[] {
         size: 15,
         isLight: true,
         at: at(node, 88, -34),
-        text: timer.name.startsWith('wait') ? 'waiting' : 'next retry',
+        text: timer.name.startsWith('wait') ? 'timer' : 'next retry',
       },
     );
   return marks.filter((shown) => shown !== false);

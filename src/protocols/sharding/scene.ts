@@ -221,7 +221,7 @@ const listQueue = (shard: NodeView) =>
 
 export const shardsScene: Scene = {
   // Only about 25 comments are in flight, so all are drawn.
-  sampleEvery: 1,
+  sampleEvery: 2,
   streamWidth: 9,
 
   place: (pick) => ({

@@ -106,7 +106,9 @@ const getBitX = (node: Party, bitFromLeft: number) => PARTIES[node].columnX + BI
 /** Draws a byte on a strip of tape, or question marks if none has come yet. An impostor flips no bit, and gets no tape. */
 function drawBits({ params }: SceneRun, node: Party, digit?: Digit): Mark[] {
   if (params.attack === 'impersonate') return [];
-  const bits = digit ? [...digit.byte.toString(2).padStart(8, '0')] : Array<string>(8).fill('?');
+  const bits = digit
+    ? [...digit.byte.toString(2).padStart(8, '0')]
+    : Array<string>(8).fill(node === 'router' ? '?' : '–');
   const alt = digit ? `${digit.label}: ${bits.join(' ')}` : '';
   const at = [PARTIES[node].columnX, ROWS.bits] as const;
   return [
@@ -151,7 +153,12 @@ function drawPhone(run: SceneRun, order: OrderHistory | undefined): Mark[] {
   const nora = createMarks(run, 'phone').person([0, 0], 'Nora', mood, 58);
   // Before she orders, the pizza stands for what she wants.
   if (!order)
-    return [nora, ...drawParty(run, 'phone', ['Pizza, please', 'plain']), ...drawPizzas('phone', 1)];
+    return [
+      nora,
+      ...drawParty(run, 'phone', ['Pizza, please', 'plain']),
+      ...drawPizzas('phone', 1),
+      ...drawBits(run, 'phone'),
+    ];
   const { amount, status, request } = order;
   const [text, tone] =
     status === 'pending' ? [formatCount(amount, 'pizza'), 'plain' as const] : PHONE_WORDS[status];
@@ -221,7 +228,7 @@ function drawKitchen(run: SceneRun, order: OrderHistory | undefined, pizzas: num
     ...drawPizzas('kitchen', pizzas),
     ...(isRejected && pizzas === 0 ? [refusal] : []),
     ...(read === undefined
-      ? []
+      ? drawBits(run, 'kitchen')
       : drawBits(run, 'kitchen', { ...createDigit(run, 'Sam reads', read, written), tone })),
   ];
 }
