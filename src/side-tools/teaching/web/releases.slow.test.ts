@@ -42,6 +42,7 @@ it.each([
   ['v3-0-0-everything', 140, 169],
   ['v3-1-0-everything', 140, 169],
   ['v3-2-0-everything', 140, 166],
+  ['v4-0-0-everything', 140, 167],
 ])('keeps the full score of %s, from a hand-in and from progress', async (release, questions, puzzles) => {
   // If this fails, a goal or key has changed. Give that item a new id, and list the old one in its `replaces`
   // and in `retired-work.ts`.

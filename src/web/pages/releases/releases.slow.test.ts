@@ -12,6 +12,8 @@ import { findCurrent } from '#/course/grading/successors';
 import { createLabSystem } from '#/course/lab/lab-system';
 import { linkSavedRun } from '#/course/lab/link-saved-run';
 import { readTry } from '#/course/puzzles/live';
+import { decodeSystem, LINK_PREFIX } from '#/course/system/parse-system';
+import { listSaved } from '#/course/system/stored-systems';
 import { Referee } from '#/engine/designs/by-hand/referee';
 import { checkDesign } from '#/engine/designs/search/check-design';
 import { decodeLink } from '#/engine/share-links/codec';
@@ -27,9 +29,11 @@ import { listSavedDesigns } from '#/web/progress/saved-code';
 import { matchRoute } from '#/web/router';
 import { openDareLink } from '../dares/open-dare-link';
 import { RETIRED_PICTURES } from '../embed/retired-pictures';
+import { loadIncident } from '../incidents/load-incident';
 import { loadScenario } from '../lab/load-content';
 import { readDesignLink } from '../retired/read-design-link';
 import { readLinkedCode } from '../retired/read-linked-code';
+import { pageIds } from '../tour/tour-order';
 import { listReleaseLinks, readReleaseFiles } from './releases.fixture';
 
 const progressFiles = readReleaseFiles('progress.json');
@@ -82,6 +86,9 @@ it.each(links)('opens $path of $release', async ({ path, search, hash }) => {
   if (route.page === 'embeddedPuzzle') return expect(findCurrent(puzzles, hash.slice(1))).toBeDefined();
   if (route.page === 'lesson') return expect(lessons.map(({ slug }) => slug)).toContain(route.slug);
   if (route.page === 'drill') return expectCaseToOpen(route.id, search);
+  if (route.page === 'tourScreen') return expect(pageIds).toContain(route.id);
+  if (route.page === 'incident') return expect(await loadIncident(route.id)).toBeDefined();
+  if (route.page === 'system') return expect(decodeSystem(hash.slice(LINK_PREFIX.length))).toBeDefined();
   if (route.page === 'retired') return expect(readLinkedCode(hash)).toContain('node.on');
   throw new Error(`No test opens a link to the page “${route.page}”.`);
 });
@@ -167,6 +174,15 @@ it('keeps the plays, unfinished cards and design of 2.0.0 through a reload and a
   for (const [id, { moves, best }] of Object.entries<Record<string, unknown>>(file.puzzles))
     expect(exported.puzzles[id]).toMatchObject({ moves, best });
   expect(exported.designs).toMatchObject([{ source: file.designs[0].source }]);
+});
+
+it('opens the edited and the won system of 4.0.0', () => {
+  const parsed = parseProgress(progressFiles['v4-0-0-everything'] ?? '');
+  assert(parsed.ok);
+  expect(listSaved(parsed.progress.systems)).toMatchObject([
+    { key: 'shop won', system: { name: 'Shop' } },
+    { key: 'shop', system: { name: 'Shop' } },
+  ]);
 });
 
 it.each(Object.entries(progressFiles))('reads everything in %s', (_, text) => {
