@@ -63,18 +63,18 @@ const NARROW: Layout = {
 };
 
 const COMPACT: Layout = {
-  nora: spot(120, 143, 64),
-  statement: spot(83, 203, 15),
+  nora: spot(120, 148, 64),
+  statement: spot(83, 204, 15),
   browser: spot(83, 66, 62),
   window: spot(83, 66, 38),
   browserName: spot(83, 14, 16),
-  receipt: spot(46, 131, 42),
-  answer: spot(46, 167, 15),
+  receipt: spot(48, 135, 42),
+  answer: spot(48, 171, 15),
   service: spot(335, 66, 62),
   card: spot(335, 66, 40),
   serviceName: spot(335, 14, 16),
-  charges: spot(335, 131, 54),
-  total: spot(335, 167, 15),
+  charges: spot(335, 135, 54),
+  total: spot(335, 171, 15),
 };
 
 function drawBrowser(run: SceneRun, layout: Layout): Mark[] {
@@ -153,12 +153,12 @@ export const chargeScene: Scene = {
 export const compactChargeScene: Scene = {
   ...chargeScene,
   size: [418, 218],
-  maxBend: 12,
+  maxBend: 23,
   place: () => place(COMPACT),
   draw: (run) => [
-    // What each side knows is on a card that hangs from its node.
+    // What each side knows is on a card below its node.
     ...['browser', 'payment'].map(
-      (node): Mark => ({ type: 'token', at: run.at(node, 0, 75), width: 162, height: 88 }),
+      (node): Mark => ({ type: 'token', at: run.at(node, 0, 80), width: 156, height: 84 }),
     ),
     ...draw(run, COMPACT),
   ],
