@@ -109,9 +109,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-export const reserve = [
   ask.possibilities('ads-counter', 'A counter as a bulkhead', {
     question:
       'A server has 20 shared workers, and each waits for its call. `fetchAds` has no timeout. Five calls to it hang, and will never return.',

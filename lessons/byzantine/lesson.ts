@@ -109,9 +109,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-export const reserve = [
   ask.transfer('nine-companies', 'A ledger for nine companies', {
     question:
       'A cheating server may tell different servers different things, and messages aren’t signed. With the best possible protocol, how many cheating companies can this ledger survive?',

@@ -24,7 +24,7 @@ export const quiz = [
       '  await tx.auditLog.add(id, name);',
       '});',
     ]),
-    section: 'The first puzzle',
+    section: 'A delete can’t remove a value that is still on its way',
     hints: ['A reader misses just after line 3. Which name does its query return?'],
     reason:
       'For other connections, a write happens when it commits. A delete inside the transaction comes first.',

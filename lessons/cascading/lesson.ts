@@ -144,9 +144,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-export const reserve = [
   ask.transfer('after-the-outage', 'Preventing the next long outage', {
     question: 'Which change lets this system recover by itself after the next slowdown?',
     section: 'A retry budget limits the extra load',

@@ -127,9 +127,6 @@ export const quiz = [
         'Each pause empties the queue, so some calls succeed. But the queue soon grows again, and every call during a pause fails too.',
     },
   }),
-];
-
-export const reserve = [
   ask.predict('bet', 'A breaker on a bad link', variants.flaky, {
     question:
       'Payments works, but 40 % of requests get lost, so about 60 % of customers can pay. You add a breaker that opens for 1 s if 5 of the last 10 calls fail. How many can pay now?',

@@ -128,9 +128,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-export const reserve = [
   ask.transfer('merged-logs', 'Two lines from two servers', {
     question:
       'Each server stamps its log with its own wall clock. NTP keeps each clock within 50 ms of the right time. What do these lines tell you about the real order?',

@@ -103,9 +103,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-export const reserve = [
   ask.predict('bet', 'Which check notices lost orders', variants.greenDashboard, {
     question:
       'The link to the warehouse loses messages. The shop waits 1 s for the warehouse, and then thanks the customer anyway. What goes wrong?',

@@ -93,9 +93,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-export const reserve = [
   ask.predict('wait-for-both', 'Waiting for two replicas', variants.waitsForBoth, {
     question:
       'There are three databases, and the primary always waits for two replicas. A crashes and stays down. B takes over, and C is running. What do the customers notice?',

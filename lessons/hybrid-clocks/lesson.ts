@@ -30,7 +30,7 @@ export const quiz = [
       question:
         'A pizza is ordered at 1,100 ms, paid at 1,140 ms and baked at 1,180 ms. Only Payment’s clock is wrong: 200 ms fast. With wall-clock timestamps, what is in a backup as of 1,200 ms?',
       pauseBefore: { type: 'delivered', to: 'payment' },
-      section: 'The first puzzle',
+      section: '“As of 1,000 ms” is a different moment on each server',
       hints: [
         'What does each server’s own clock show when it stamps its line?',
         'Payment’s clock shows 1,340 ms. That is too late for the backup.',
@@ -114,9 +114,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-export const reserve = [
   ask.transfer('future-timestamps', 'Timestamps from the future', {
     question:
       'The servers use hybrid clocks (time + counter), and accept any timestamp. B’s wall clock is right. After the log ends, A’s clock is corrected. Which timestamp does B give to its next write, at 12:05:00?',

@@ -105,9 +105,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-export const reserve = [
   ask.predict('charge-then-crash', 'A crash between charge and key', variants.crashBetween, {
     question:
       'Payments charges the card, and then saves the key. This time it crashes between the two, and restarts. The phone retries with the same key. How many times is the card charged?',

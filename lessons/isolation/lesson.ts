@@ -103,9 +103,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-export const reserve = [
   ask.transfer('error-40001', 'New errors at Serializable', {
     question:
       'Your team has switched PostgreSQL to Serializable, and now sees this log. What should the service do?',

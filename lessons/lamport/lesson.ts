@@ -132,9 +132,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-export const reserve = [
   ask.transfer('reply-timestamp', 'The timestamp of the next line', {
     question:
       'Both servers use Lamport clocks that count only log lines. Right after its last line, `api` sends its counter to `mail`, which then logs “mail queued”. Which timestamp does that line get?',

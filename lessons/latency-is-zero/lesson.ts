@@ -117,9 +117,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-export const reserve = [
   ask.transfer('slow-report', 'A report after a move', {
     question:
       'This report became slow when its service moved to another region than the database. Users are next to the service. Which change saves the most time?',

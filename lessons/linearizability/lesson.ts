@@ -131,9 +131,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-export const reserve = [
   ask.transfer('test-log', 'Reading a consistency test', {
     question:
       'A test ran against one key, which was `off` at first. All times come from one clock, and there were no other writes. Which is the first read that proves that the store isn’t linearizable?',

@@ -118,9 +118,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-export const reserve = [
   ask.predict('retry', 'A retry after a lost reply', variants.retryAfterLostReceipt, {
     question:
       'The service charges for every request. Its first reply is lost, and the browser asks once more after its timeout. How many times is the card charged?',

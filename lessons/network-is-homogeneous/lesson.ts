@@ -124,9 +124,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-export const reserve = [
   ask.transfer('adaptive-floor', 'Reviewing an adaptive timeout', {
     question:
       'This client reports a failure when a call times out. For an hour, every answer takes almost exactly 2 ms. Then the healthy server pauses once, for 30 ms. What happens?',

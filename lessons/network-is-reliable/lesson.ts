@@ -77,9 +77,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-export const reserve = [
   ask.transfer('retry-key', 'Reviewing a retry loop', {
     question:
       'The server remembers each `id` that it has handled, and ignores a repeat. Customers are still charged twice now and then. Two purchases of the same amount must both count. Which change fixes it?',

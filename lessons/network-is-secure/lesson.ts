@@ -86,9 +86,6 @@ export const quiz = [
         .rightIf('your router also flips a bit', variants.bitFlippedWithOnlyMac),
     ],
   }),
-];
-
-export const reserve = [
   ask.transfer('signed-webhook', 'A webhook with a MAC', {
     question:
       'A partner sends payout requests with a message authentication code (MAC). An attacker finds a complete old request in a log, and can reach this endpoint, but has no key. Which change stops the attacker from causing a payout?',

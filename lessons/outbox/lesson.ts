@@ -107,9 +107,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-export const reserve = [
   ask.transfer('refund-email', 'A refund without its email', {
     question:
       'A few customers get their refund, but never the email about it. The logs show no error, and it happens mostly during deploys. Which change makes sure that every refund gets its email?',

@@ -3,6 +3,22 @@ import * as variants from './scenario';
 
 export const claims = [];
 
+/** Tries every pair of groups of these sizes among six replicas. A group is a bit mask. */
+function alwaysOverlap(first: number, second: number): boolean {
+  const listGroups = (size: number) =>
+    Array.from({ length: 2 ** 6 }, (_, mask) => mask).filter(
+      (mask) => mask.toString(2).replaceAll('0', '').length === size,
+    );
+  return listGroups(first).every((a) => listGroups(second).every((b) => (a & b) !== 0));
+}
+
+function judgeQuorums(read: number, write: number, because: string) {
+  const choice = answer(`r${read}-w${write}`, `R = ${read}, W = ${write}`);
+  return alwaysOverlap(read, write) && alwaysOverlap(write, write)
+    ? choice.right(because)
+    : choice.wrong(because);
+}
+
 export const quiz = [
   ask.predict('slow-copy', 'A slow replica', variants.withQuorumsAndSlowLink(3, 1), {
     question:
@@ -126,25 +142,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-/** Tries every pair of groups of these sizes among six replicas. A group is a bit mask. */
-function alwaysOverlap(first: number, second: number): boolean {
-  const listGroups = (size: number) =>
-    Array.from({ length: 2 ** 6 }, (_, mask) => mask).filter(
-      (mask) => mask.toString(2).replaceAll('0', '').length === size,
-    );
-  return listGroups(first).every((a) => listGroups(second).every((b) => (a & b) !== 0));
-}
-
-function judgeQuorums(read: number, write: number, because: string) {
-  const choice = answer(`r${read}-w${write}`, `R = ${read}, W = ${write}`);
-  return alwaysOverlap(read, write) && alwaysOverlap(write, write)
-    ? choice.right(because)
-    : choice.wrong(because);
-}
-
-export const reserve = [
   ask.transfer('legal-quorums', 'Quorums for six replicas', {
     question:
       'There are six replicas. Every read must see the latest write, and two writes must never get the same version. Which quorum sizes guarantee both?',

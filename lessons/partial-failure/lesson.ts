@@ -97,9 +97,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-export const reserve = [
   ask.transfer('silent-worker', 'Reading a monitor’s log', {
     question:
       'You are on call, and this log is all you know. The export must never run twice at the same time. What should you do before you start it on another machine?',
@@ -202,7 +199,7 @@ export const reserve = [
       '13.0 B: answers question 7',
       '13.1 monitor: gets answer 7',
     ]),
-    section: 'The first puzzle',
+    section: 'Silence doesn’t say why',
     hints: ['Did the answer arrive? Was anything wrong with it?'],
     reason:
       'A crash stops a server, an omission loses a message, and a timing failure delays it. A Byzantine server may send anything.',

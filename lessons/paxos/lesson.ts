@@ -21,6 +21,8 @@ export const claims = [
   }),
 ];
 
+const s1AcceptsBob = { type: 'persisted', node: 'S1', key: 'accepted', contains: 'Bob' } as const;
+
 export const quiz = [
   ask.possibilities('what-bob-knows', 'What Bob’s server can know', {
     variant: variants.twoStored,
@@ -72,11 +74,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-const s1AcceptsBob = { type: 'persisted', node: 'S1', key: 'accepted', contains: 'Bob' } as const;
-
-export const reserve = [
   ask.predict('second-booking', 'A second booking', variants.withoutPrepare, {
     question:
       'The acceptors have accepted “Ann” in ballot #1. Without a prepare phase, Bob’s server sends “Bob” in ballot #2. What will Bob be told?',

@@ -20,6 +20,13 @@ export const claims = [
 const bobIsAnswered = { type: 'completed', op: 'bob-reads' } as const;
 const s4Restarts = { type: 'restarted', node: 'S4' } as const;
 
+const wins = (node: string) => [run.has({ type: 'persisted', node, key: 'leaderships' }, 1)];
+/** S4's entry at the pizza's index. */
+const rivalEntry = { index: 2, term: 2, f: 'no-op', value: null, call: '' };
+const erasesPizza = ['S3', 'S5'].map((node) =>
+  run.has({ type: 'persisted', node, key: 'log', contains: rivalEntry }),
+);
+
 export const quiz = [
   ask.predict('three-down', 'Several servers crash', variants.threeDown, {
     question:
@@ -124,16 +131,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-const wins = (node: string) => [run.has({ type: 'persisted', node, key: 'leaderships' }, 1)];
-/** S4's entry at the pizza's index. */
-const rivalEntry = { index: 2, term: 2, f: 'no-op', value: null, call: '' };
-const erasesPizza = ['S3', 'S5'].map((node) =>
-  run.has({ type: 'persisted', node, key: 'log', contains: rivalEntry }),
-);
-
-export const reserve = [
   ask.transfer('next-leader', 'Who can lead next', {
     question:
       'S1 led this Raft cluster of five servers in term 2, and has crashed. It stays down. Which servers could win the next election?',

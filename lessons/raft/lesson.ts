@@ -122,9 +122,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-export const reserve = [
   ask.possibilities('slow-elections', 'Elections on a slow network', {
     question:
       'These Raft servers start without a leader. Nothing crashes or gets lost, but messages are slow.',

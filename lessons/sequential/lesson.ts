@@ -97,9 +97,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-export const reserve = [
   ask.transfer('sequence-gap', 'A gap in the sequence numbers', {
     question:
       'A sequencer gives all changes sequence numbers. This replica has applied changes 1 to 40, and 41 is delayed. What should it do with 42, so that all replicas go through the same states?',

@@ -22,7 +22,7 @@ export const quiz = [
     scene: 'compact shards',
     chart,
     pauseBefore: { type: 'sent', kind: 'comment', nth: 70 },
-    section: 'The first puzzle',
+    section: 'Sharding spreads keys, not load',
     hints: ['How many queues does a shard have?', 'Does a full queue look at the video of a comment?'],
     reason: 'When a shard is overloaded, every key on it suffers, and no key on another shard does.',
     options: [
@@ -110,9 +110,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-export const reserve = [
   ask.transfer('big-tenant', 'One shard at its limit', {
     question:
       'Orders are sharded by a hash of `tenant_id`. Shard 2 can’t keep up with its writes. Which change brings it well under its limit?',

@@ -106,9 +106,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-export const reserve = [
   ask.transfer('offline-comments', 'A model for comments in two regions', {
     question:
       'Users always stay with the server in their own region. Which model meets all three requirements?',

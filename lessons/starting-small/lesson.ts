@@ -120,9 +120,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-export const reserve = [
   ask.transfer('gift-card-releases', 'Two releases, a week apart', {
     question:
       'Your app asks a print shop to mail gift cards. A few requests and replies get lost. The print shop checks idempotency keys, if you send them. Which plan adds no new problem in either week?',

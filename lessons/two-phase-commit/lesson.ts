@@ -5,6 +5,9 @@ export const claims = [];
 
 const expectStatuses = (hotel: string, airline: string) => [run.hasFacts({ statuses: { hotel, airline } })];
 
+const seatUnlocked = { type: 'persisted', node: 'airline', key: 'status', nth: 2 } as const;
+const siteRestarted = { type: 'restarted', node: 'site' } as const;
+
 export const quiz = [
   ask.predict('lost-vote', 'A lost vote', variants.voteLost, {
     question:
@@ -102,12 +105,6 @@ export const quiz = [
       ),
     ],
   }),
-];
-
-const seatUnlocked = { type: 'persisted', node: 'airline', key: 'status', nth: 2 } as const;
-const siteRestarted = { type: 'restarted', node: 'site' } as const;
-
-export const reserve = [
   ask.predict('participant-restarts', 'Restarting a blocked participant', variants.airlineRestarts, {
     question:
       'The site decided to commit, crashed before it told the airline, and stays down. The airline voted yes, and never gives up. An operator restarts its database. What is the seat’s state then?',

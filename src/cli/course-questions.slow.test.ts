@@ -16,7 +16,11 @@ it.each(scores)(
   },
 );
 
-it.each(readCourse(projectRoot).core)('keeps a question of %s in reserve for the final test', (slug) => {
-  const { reserve = [] } = lessonData.parse(lessons.find((lesson) => lesson.slug === slug)?.data);
-  expect(reserve).not.toEqual([]);
-});
+it.each(readCourse(projectRoot).core)(
+  'gives the essential lesson %s five questions, and one for the final test',
+  (slug) => {
+    const { quiz, finalQuestion } = lessonData.parse(lessons.find((lesson) => lesson.slug === slug)?.data);
+    expect(quiz.length).toBeGreaterThanOrEqual(5);
+    expect(finalQuestion).toBeDefined();
+  },
+);

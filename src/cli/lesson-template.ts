@@ -75,6 +75,10 @@ export const byDefault: Variant = {};
 export const calm: Variant = { knobs: { 'replies-lost': 0 } };
 export const requestLost: Variant = { script: [lose(message('browser', 'payment', 'charge'), 25 * ms)] };
 export const retried: Variant = { params: { retries: 1 } };
+export const withTimeout = (timeout: number): Variant => ({
+  knobs: { 'replies-lost': 0, timeout },
+  params: { retries: 1 },
+});
 export const replyLost: Variant = {
   ...calm,
   script: [lose(message('payment', 'browser', 'receipt'), 25 * ms)],
@@ -89,7 +93,7 @@ export const claims = [];
 
 const charges = (length: number) => [{ node: 'payment', list: 'ledger', length }];
 
-/** Two to four questions on new cases. Export further ones as reserve. See lessons/DATA.md. */
+/** Four to six questions on new cases. See lessons/DATA.md. */
 export const quiz = [
   ask.predict('how-many', 'WRITE a short name', variants.retried, {
     question: 'WRITE a situation that the puzzles didn’t show, then one question.',
@@ -133,6 +137,21 @@ export const quiz = [
       possibility('request', 'WRITE whether the request may be lost', variants.requestLost).yes('WRITE why.'),
       possibility('calm', 'WRITE whether all may be well', variants.calm).no('WRITE why not.'),
     ],
+  }),
+  ask.breakingPoint('too-impatient', 'WRITE a short name', variants.withTimeout, {
+    question: 'WRITE the numbers to reason with. WRITE from which value the system breaks?',
+    section: 'WRITE the first idea',
+    hints: ['WRITE where to look.'],
+    reason: 'WRITE how the breaking point follows from the numbers.',
+    label: 'Timeout',
+    unit: 'ms',
+    from: 250,
+    to: 30,
+    step: 20,
+    key: 90,
+    tolerance: 20,
+    safe: { text: 'WRITE what happens', checks: charges(1), because: 'WRITE why this value is still safe.' },
+    broken: { text: 'WRITE what goes wrong', checks: charges(2), because: 'WRITE why it breaks sooner.' },
   }),
   ask.transfer('at-work', 'WRITE a short name', {
     question: 'WRITE a situation from work that the lesson didn’t show, then one question.',
@@ -438,16 +457,6 @@ WRITE what happened to a real system. Cite the source below.
 
 </Pitfalls>
 
-## WRITE an invitation to attack
-
-WRITE which fix each round takes away, and what the reader will find out.
-
-<Sandbox />
-
-## Quiz
-
-<Quiz />
-
 <Recap>
 
 WRITE where readers may find this bug, in at most two sentences.
@@ -457,6 +466,16 @@ WRITE where readers may find this bug, in at most two sentences.
 <Snippet file="fixed.txt" kind="fix" title="WRITE the fix in a few words" />
 
 </Recap>
+
+## WRITE an invitation to attack
+
+WRITE which fix each round takes away, and what the reader will find out.
+
+<Sandbox />
+
+## Quiz
+
+<Quiz />
 
 <Limitations>
 

@@ -35,10 +35,10 @@ it('says where an undefined variant is used, beside other problems', () => {
       { kind: 'run', id: 'renamed', text: 'A claim.', variant: undefined, checks: [run.hasStatus('ok')] },
     ],
     quiz: [{ ...smallLesson.quiz[0], variant: undefined }],
-    reserve: null,
+    extraScenarios: null,
   };
   expect(parseContent({ lessons: [{ slug: 'small', data }], scenarios: [] }).errors).toEqual([
-    'lesson small: lesson.ts uses an undefined variant at claims.0.variant, quiz.0.variant. Does scenario.ts export it under that name? reserve: must be a list.',
+    'lesson small: lesson.ts uses an undefined variant at claims.0.variant, quiz.0.variant. Does scenario.ts export it under that name? extraScenarios: must be a list.',
   ]);
 });
 

@@ -40,7 +40,7 @@ export function parseValidParts(input: unknown): LessonData | null {
     scenario: scenario.data,
     extraScenarios: extraScenarios.data,
     claims: [raw.claims].flat().flatMap((item) => claim.safeParse(item).data ?? []),
-    reserve: [raw.reserve].flat().flatMap((item) => question.safeParse(item).data ?? []),
+    finalQuestion: question.safeParse(raw.finalQuestion).data,
     quiz: [raw.quiz].flat().flatMap((item) => question.safeParse(item).data ?? []),
   };
 }

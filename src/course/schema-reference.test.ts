@@ -20,7 +20,7 @@ Generated from the schemas. To update it, run \`npx vitest run src/course/schema
 | File | Contents |
 |---|---|
 | \`scenario.ts\` | A [scenario](#scenario) as the default export, and its [variants](#variant) as named exports |
-| \`lesson.ts\` | [\`claims\`](#claim) and [\`quiz\`](#question); optionally \`reserve\` and \`extraScenarios\` (see [lessonData](#lessondata)) |
+| \`lesson.ts\` | [\`claims\`](#claim) and [\`quiz\`](#question); optionally \`finalQuestion\` and \`extraScenarios\` (see [lessonData](#lessondata)) |
 | \`puzzles.ts\` | Two to five required [puzzles](#puzzleschema) and any optional ones, as the default export ([guide](../src/course/puzzles/README.md)) |
 | \`playground.ts\` | The [playground](../src/course/playground/README.md), as the default export |
 | \`sandbox.ts\` | In a lesson without a playground: the [sandbox](#sandboxschema), as the default export ([guide](../src/course/puzzles/README.md#the-sandbox)) |
@@ -32,17 +32,18 @@ The checks of a picture or a still verify its caption; \`claims\` is for what el
 
 ## Writing questions
 
-The \`quiz\` has two to four questions on cases that the puzzles didn’t show, and at least one of them plays on the stage. A question’s \`section\` is the heading, before the quiz, of the text that teaches its answer. For the opening and its explanation, write \`'The first puzzle'\`.
+The \`quiz\` has four to six questions on cases that the puzzles didn’t show, and at least two of them play on the stage. An essential lesson has at least five, and a \`finalQuestion\` for the final test. Review and Test me ask the questions too, so they must make sense outside the lesson. A question’s \`section\` is the heading, before the quiz, of the text that teaches its answer. The quiz’s result lists it as an idea that the learner knows, or should reread.
 
-Surplus questions go in \`reserve\`, for the final test and Review, so they must make sense outside the lesson. A core lesson has at least one. Give a question a new id when its meaning, options, key or order of cases change, and list the old id in \`replaces\`: its mark then carries over, but an assignment asks it again. [neither](neither/lesson.ts) is the model. Check yours with \`npm run lab -- verify <slug>… --questions\`. It also scores blind strategies, such as “pick the worst outcome”, “repeat the revealed answer” and “the opposite of the last answer”. Over the course, none may be more than 15 points above chance. The stories’ worst outcomes count only in that strategy’s total.
+Give a question a new id when its meaning, options, key or order of cases change, and list the old id in \`replaces\`: its mark then carries over, but an assignment asks it again. [neither](neither/lesson.ts) is the model. Check yours with \`npm run lab -- verify <slug>… --questions\`. It also scores blind strategies, such as “pick the worst outcome”, “repeat the revealed answer” and “the opposite of the last answer”. Over the course, none may be more than 15 points above chance. The stories’ worst outcomes count only in that strategy’s total.
 
 - \`ask.predict\` shows its run up to \`pauseBefore\`, and has three or four options. It plays on a stage that the lesson has taught (see \`scene\`), and its numbers are those on that stage, also while it waits. After a miss it offers the \`twin\`, if there is one. Review and a second pass through the quiz ask the twin alone, with the original’s name, first hint and \`reason\`, so these must fit both runs.
 - A twin is a new case in which the same wrong belief again gives a wrong answer. It has a stated \`difference\`, and three or four options of its own, each \`option(id, text, checks)\`. Its \`key\` may be the original’s outcome or another. Its run is never that of a \`rightIf\`, which is shown and not asked. If no good twin exists, have none. Rewriting or removing a twin needs no new question id, but don’t reuse an option’s id for another meaning.
 - The variant of a twin or a \`rightIf\` replaces the question’s, so repeat what stays, as in \`{ ...variants.retried, seed: 2 }\`. The two differ in one knob, one parameter, the seed, the rules, the script or the workload. If the stated difference takes several of these, list them in \`changes\`, which is also the third argument of \`rightIf\`. A script counts as one change, so check yourself that your words cover all of it.
+- \`ask.breakingPoint\` takes a function from a slider’s value to a variant. The slider goes \`from\` a safe value \`to\` a broken one, and the build runs each stop to check the \`key\`. Use numbers that the lesson hasn’t, and give enough of them to work the answer out. If it could only be guessed, ask something else. At most a quarter of the stops may be within the \`tolerance\`. [cap](cap/lesson.ts) has one.
 - \`ask.transfer\` has an exhibit and exactly one right \`answer\`. A miss strikes that option and asks again, so its feedback must not reveal the key.
 - \`ask.possibilities\` states a situation, with an \`exhibit\` or a paused \`variant\`, and asks two or three yes/no questions, each a \`possibility\`. An item’s run is verified by its checks, or else by whether \`node\` can tell it from the question’s run.
 
-To fit a phone, a question about a run has at most 200 characters, an option 40, an item or a difference 80, and feedback 150. Feedback says why; the panel adds the verdict.`;
+To fit a phone, a question about a run has at most 200 characters (a breaking point 280), an option 40, an item or a difference 80, and feedback 150. Feedback says why; the panel adds the verdict.`;
 
 const AUTHORING_API = `## Authoring API
 

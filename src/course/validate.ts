@@ -5,6 +5,7 @@
 
 import { findDuplicates, validateCallIds, validateScenario } from '#/engine/analysis/validate-scenario';
 import type { ProtocolModule } from '#/engine/contracts';
+import { listQuestions } from './list-questions';
 import type { LessonData } from './schema/lesson';
 
 /** Checks that a lesson's extra scenarios are valid, and that claims use only those. */
@@ -25,11 +26,11 @@ export function validateExtraScenarios(data: LessonData, module: ProtocolModule)
 }
 
 /** Validates a lesson's claims and questions. */
-export function validateLesson({ claims, quiz, reserve = [] }: LessonData): readonly string[] {
+export function validateLesson(data: LessonData): readonly string[] {
   const getIds = (items: readonly { readonly id: string }[]) => items.map(({ id }) => id);
-  const questions = [...quiz, ...reserve];
+  const questions = listQuestions(data);
   const errors = [
-    ...findDuplicates('claims', getIds(claims)),
+    ...findDuplicates('claims', getIds(data.claims)),
     ...findDuplicates('questions', getIds(questions)),
   ];
   for (const question of questions) {
@@ -38,6 +39,5 @@ export function validateLesson({ claims, quiz, reserve = [] }: LessonData): read
     if ('items' in question)
       errors.push(...findDuplicates(`items of ${question.id}`, getIds(question.items)));
   }
-  if (quiz.length < 2) errors.push('A quiz needs at least two questions.');
   return errors;
 }

@@ -1,5 +1,6 @@
 /** Builders for questions and their options. */
 
+import { range } from 'd3-array';
 import type { Authored, Variant } from '#/engine/scenario/builders/authored';
 import type { Check } from '../schema/claim';
 import type { Exhibit, Option, PredictedOutcome, Question } from '../schema/quiz';
@@ -25,6 +26,14 @@ type PredictionFields = Omit<QuestionFields<'predict'>, 'variant' | 'options' | 
   readonly twin?: TwinFields;
 };
 
+type BreakingPointFields = Omit<QuestionFields<'breaking-point'>, 'stops'> & {
+  /** The safe end, where the slider starts. It may be the higher one. */
+  readonly from: number;
+  readonly to: number;
+  /** Positive. */
+  readonly step: number;
+};
+
 /**
  * One builder per kind of question. Saved progress refers to the id, so change it only when the meaning,
  * options or kind change. The name has at most eight words.
@@ -37,6 +46,19 @@ export const ask = {
       ...fields,
       options: options.map((entry) => entry.option),
       ...(twin && { twin: { ...twin, options: twin.options.map((entry) => entry.outcome) } }),
+    }),
+  breakingPoint: (
+    id: string,
+    name: string,
+    getVariant: (value: number) => Variant,
+    { from, to, step, ...fields }: BreakingPointFields,
+  ) =>
+    createQuestionBuilder('breaking-point')(id, name, {
+      ...fields,
+      stops: range(Math.round(Math.abs(to - from) / step) + 1).map((i) => {
+        const value = Number((from + i * step * Math.sign(to - from)).toFixed(6));
+        return { value, variant: getVariant(value) };
+      }),
     }),
   transfer: createQuestionBuilder('transfer'),
   possibilities: createQuestionBuilder('possibilities'),

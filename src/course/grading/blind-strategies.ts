@@ -1,6 +1,7 @@
 /** Scores ways of answering multiple-choice questions without understanding them. */
 
 import type { Question } from '../schema/quiz';
+import { isAccepted } from './breaking-point';
 import { getChoices } from './choices';
 
 export interface BlindScore {
@@ -15,11 +16,10 @@ export interface BlindScore {
   readonly solvedIds: readonly string[];
 }
 
-/** A question's options. Those of possibilities are its items, which are correct if the answer is yes. */
+/** A question's options. Those of possibilities are its items, which are correct if the answer is yes. A slider's are its stops. */
 interface Key {
   readonly options: readonly { readonly text: string; readonly isCorrect: boolean }[];
-  readonly isScale: boolean;
-  readonly isYesOrNo: boolean;
+  readonly form: 'shuffled' | 'scale' | 'slider' | 'yes or no';
 }
 
 /** Returns the probability of a correct answer, or null if the strategy doesn't apply to the question. */
@@ -36,16 +36,18 @@ function filterByLength({ options }: Key, getExtreme: (...lengths: number[]) => 
   return options.filter(({ text }) => text.length === extreme);
 }
 
-const forSingle =
+const forForms =
+  (...forms: readonly Key['form'][]) =>
   (strategy: Strategy): Strategy =>
   (key) =>
-    key.isYesOrNo ? null : strategy(key);
-const forYesOrNo =
-  (strategy: Strategy): Strategy =>
-  (key) =>
-    key.isYesOrNo ? strategy(key) : null;
+    forms.includes(key.form) ? strategy(key) : null;
+const forSingle = forForms('shuffled', 'scale');
+const forYesOrNo = forForms('yes or no');
 const forScale = (getPicks: (options: Key['options']) => Key['options']): Strategy =>
-  forSingle(({ isScale, options }) => (isScale ? getCorrectShare(getPicks(options)) : null));
+  forForms('scale')(({ options }) => getCorrectShare(getPicks(options)));
+/** @param share How far the slider is dragged from its start, from 0 to 1. */
+const forSlider = (share: number): Strategy =>
+  forForms('slider')(({ options }) => Number(options[Math.round(share * (options.length - 1))]?.isCorrect));
 
 /** Returns the share of the items after the first whose answer is that of the item before. */
 const getRepeatShare = ({ options }: Key): number =>
@@ -63,21 +65,36 @@ const strategies: Readonly<Record<string, Strategy>> = {
     options.slice(Math.floor((options.length - 1) / 2), Math.floor(options.length / 2) + 1),
   ),
   'last on a scale': forScale((options) => options.slice(-1)),
+  'a quarter of a slider': forSlider(1 / 4),
+  'a third of a slider': forSlider(1 / 3),
+  'half of a slider': forSlider(1 / 2),
+  'two thirds of a slider': forSlider(2 / 3),
+  'three quarters of a slider': forSlider(3 / 4),
 };
 
 /** Possibilities are scored item by item. */
-const getChance = ({ options, isYesOrNo }: Key): number => 1 / (isYesOrNo ? 2 : options.length);
+const getChance = ({ options, form }: Key): number =>
+  form === 'yes or no' ? 1 / 2 : getCorrectShare(options);
 
 function getKey(question: Question): Key | null {
   switch (question.kind) {
     case 'predict':
-    case 'transfer':
-      return { ...getChoices(question), isYesOrNo: false };
+    case 'transfer': {
+      const { options, isScale } = getChoices(question);
+      return { options, form: isScale ? 'scale' : 'shuffled' };
+    }
+    case 'breaking-point':
+      return {
+        options: question.stops.map(({ value }) => ({
+          text: String(value),
+          isCorrect: isAccepted(question, value),
+        })),
+        form: 'slider',
+      };
     case 'possibilities':
       return {
         options: question.items.map(({ text, isYes }) => ({ text, isCorrect: isYes })),
-        isScale: true,
-        isYesOrNo: true,
+        form: 'yes or no',
       };
     case 'linearization-points':
     case 'fill-clocks':

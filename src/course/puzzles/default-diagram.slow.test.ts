@@ -1,8 +1,9 @@
 import { sum } from 'd3-array';
 import { expect, test } from 'vitest';
 import { loadProtocol } from '#/protocols/load-protocol';
+import { listQuestions } from '../list-questions';
 import { lessons } from '../results/lesson-results.fixture';
-import type { Question } from '../schema/quiz';
+import type { LessonData } from '../schema/lesson';
 import { getChartData } from './chart-data';
 import { readDefaultDiagram } from './default-diagram';
 import { getStartUs } from './fault-spans';
@@ -12,11 +13,9 @@ import { getQuestionEnding } from './timed-ending';
 const MIN_LOAD_CALLS = 20;
 
 test.each(lessons)('has a chart or a few lanes for every prediction in %s', async (slug, scenario) => {
-  const { quiz, reserve = [] }: { quiz: Question[]; reserve?: Question[] } = await import(
-    `../../../lessons/${slug}/lesson.ts`
-  );
+  const data: LessonData = await import(`../../../lessons/${slug}/lesson.ts`);
   const module = await loadProtocol(scenario.protocol);
-  const predictions = [...quiz, ...reserve].filter((each) => each.kind === 'predict');
+  const predictions = listQuestions(data).filter((each) => each.kind === 'predict');
   for (const { id, variant, options, chart } of predictions) {
     const checks = options.flatMap((option) => option.checks);
     const { end, stopUs } = getQuestionEnding({ scenario, module, variant }, checks);

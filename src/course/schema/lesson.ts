@@ -3,15 +3,15 @@
 import { scenario } from '#/engine/scenario/schema/scenario';
 import { z } from '#/engine/scenario/schema/zod';
 import { claims } from './claim';
-import { quiz } from './quiz';
+import { question, quiz } from './quiz';
 
 /** The combined exports of a lesson's data files. */
 export const lessonData = z.strictObject({
   scenario,
-  /** Surplus questions, for the final test and Review. A core lesson has at least one. */
-  reserve: z.optional(quiz),
   claims,
   quiz,
+  /** The lesson's question in the final test, which nothing else asks before. Every essential lesson has one. */
+  finalQuestion: z.optional(question),
   /** Other scenarios with the same protocol, which the lesson's pictures and claims use by name. */
   extraScenarios: z.optional(z.array(scenario).check(z.maxLength(3))),
 });

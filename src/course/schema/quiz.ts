@@ -89,6 +89,16 @@ const exhibit = z.strictObject({
 });
 export type Exhibit = z.infer<typeof exhibit>;
 
+/** How the runs on one side of a breaking point end. */
+const side = z.strictObject({
+  /** What happens, in the present tense: "Both get $60". */
+  text: shortText,
+  /** They must prove `text`, and hold at every stop of this side and at no other. */
+  checks: z.array(check).check(z.minLength(1)),
+  /** Feedback for a wrong answer on this side: what the learner has probably overlooked. */
+  because: shortText,
+});
+
 const registerValue = z.union([z.number(), name]);
 
 export const question = z.discriminatedUnion('kind', [
@@ -106,6 +116,25 @@ export const question = z.discriminatedUnion('kind', [
     twin: z.optional(twin),
     options: z.array(option).check(z.minLength(2)),
     isScale,
+  }),
+  /** Set a slider to where the system first breaks, and then watch both sides of that point. */
+  z.strictObject({
+    kind: z.literal('breaking-point'),
+    ...questionFields,
+    scene,
+    /** As for a prediction. */
+    chart: z.optional(chart),
+    /** The slider's label: "Link delay". */
+    label: name,
+    unit: z.string(),
+    /** The slider's evenly spaced values and their runs, from the safe end, where it starts. */
+    stops: z.array(z.strictObject({ value: z.number(), variant })).check(z.minLength(6), z.maxLength(21)),
+    /** The first value at which the system breaks. Verification computes it. */
+    key: z.number(),
+    /** An answer is right if it is at most this far from the key, in the slider's unit. */
+    tolerance: z.number().check(z.minimum(0)),
+    safe: side,
+    broken: side,
   }),
   /**
    * Apply the lesson to something from work that it didn't show. The author supplies the key. In all texts,

@@ -5,19 +5,15 @@ import { canonicalJson, type Pattern } from '#/engine/sim';
 import { findLocalDivergence } from '../observations';
 import type { ChangedRun, Exhibit, PredictedOutcome, QuestionOf } from '../schema/quiz';
 import { findFirstMatches } from './find-first-matches';
+import { MAX_LENGTH, validateLength } from './question-lengths';
 import type { ScenarioRunner } from './scenario-runner';
 import { failIfAny, type VerificationResult } from './verification-result';
 
 type Prediction = QuestionOf<'predict'>;
 type Possibilities = QuestionOf<'possibilities'>;
 
-/** In characters. With these, a question fits a phone of 390 × 664 px together with its stage. */
-const MAX_LENGTH = { question: 200, option: 40, item: 80, difference: 80, feedback: 150 };
 const MAX_EXHIBIT_LINES = 16;
 const MAX_EXHIBIT_COLUMNS = 60;
-
-const validateLength = (label: string, { length }: string, max: number): string[] =>
-  length > max ? [`Shorten ${label} from ${length} to ${max} characters.`] : [];
 
 function validateExhibit({ type, text }: Exhibit): string[] {
   const lines = type === 'proposal' ? [] : text.split('\n');

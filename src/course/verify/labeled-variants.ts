@@ -5,6 +5,8 @@
 
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import { canonicalJson } from '#/engine/sim';
+import { getSides } from '../grading/breaking-point';
+import { listQuestions } from '../list-questions';
 import type { LessonData } from '../schema/lesson';
 import type { Question } from '../schema/quiz';
 
@@ -13,7 +15,7 @@ export interface LabeledVariant {
   readonly variant: Variant;
 }
 
-/** Returns the runs of a question, of its options or items, and of its twin. */
+/** Returns the runs of a question, of its options, items or sides, and of its twin. */
 export function getQuestionVariants(question: Question): readonly LabeledVariant[] {
   const withLabel = (suffix: string, variant: Variant | undefined): LabeledVariant[] =>
     variant ? [{ label: `${question.id}${suffix}`, variant }] : [];
@@ -33,6 +35,8 @@ export function getQuestionVariants(question: Question): readonly LabeledVariant
         ...withLabel('', question.variant),
         ...question.items.flatMap(({ id, variant }) => withLabel(`, item ${id}`, variant)),
       ];
+    case 'breaking-point':
+      return getSides(question).flatMap(({ value, variant }) => withLabel(`, at ${value}`, variant));
     case 'linearization-points':
     case 'transfer':
     case 'fill-clocks':
@@ -62,7 +66,7 @@ function getMainVariants(data: LessonData): readonly LabeledVariant[] {
     if (claim.kind === 'run' && claim.extraScenario === undefined)
       variants.push({ label: claim.id, variant: claim.variant });
   }
-  for (const question of [data.quiz, data.reserve ?? []].flat()) {
+  for (const question of listQuestions(data)) {
     variants.push(...getQuestionVariants(question));
   }
   return variants;

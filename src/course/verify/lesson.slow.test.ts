@@ -121,7 +121,11 @@ const schemaCases: [string, (lesson: Untyped) => void, RegExp][] = [
     /lost uses attic, which is not in extraScenarios/,
   ],
   ['one question', (l) => l.quiz.splice(1), /at least two questions/],
-  ['a question in both quiz and reserve', (l) => (l.reserve = [l.quiz[0]]), /Two questions are called count/],
+  [
+    'a question in both the quiz and the final test',
+    (l) => (l.finalQuestion = l.quiz[0]),
+    /Two questions are called count/,
+  ],
 ];
 
 describe('invalid lesson data', () => {
@@ -308,10 +312,10 @@ it.each<[string, 'count' | 'which' | 'review', (question: Untyped) => void, RegE
   expectResult(verify(lesson), 'quiz', id, 'failed', detail);
 });
 
-it('verifies the reserve, and accepts a question without a twin', () => {
+it('verifies the final test’s question, and accepts a question without a twin', () => {
   const lesson = modifyLesson((l: Untyped) => {
-    l.reserve = [l.quiz.shift()];
-    delete l.reserve[0].twin;
+    l.finalQuestion = l.quiz.shift();
+    delete l.finalQuestion.twin;
   });
   expectResult(verify(lesson), 'quiz', 'count', 'passed', /^once is right\.$/);
 });

@@ -3,6 +3,7 @@
 import { validateScenario } from '#/engine/analysis/validate-scenario';
 import type { ProtocolModule } from '#/engine/contracts';
 import { getResult } from '#/engine/results/result';
+import { listQuestions } from '../list-questions';
 import { parseLesson, parseValidParts } from '../parse-lesson';
 import { isStillDefinition } from '../pictures/still';
 import type { LessonData } from '../schema/lesson';
@@ -144,7 +145,7 @@ function verifyContent(
         verifyItem('picture', name, () => verifyPicture(definition, runner, extraRunners)),
       ),
     ...data.claims.map((claim) => verifyItem('claim', claim.id, () => verifyClaim(getRunner(claim), claim))),
-    ...[...data.quiz, ...(data.reserve ?? [])].map((question) =>
+    ...listQuestions(data).map((question) =>
       verifyItem('quiz', question.id, () => ({
         ...verifyQuestion(getRunner(question), question, allVariants),
         question,

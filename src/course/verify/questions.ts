@@ -6,6 +6,7 @@
 import { getScene } from '#/engine/presentation/scenes';
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import type { Question } from '../schema/quiz';
+import { verifyBreakingPoint } from './breaking-point';
 import { verifyPossibilities, verifyPredict, verifyTransfer } from './choice-questions';
 import type { ScenarioRunner } from './scenario-runner';
 import { verifyFillClocks, verifyLinearizationPoints } from './skill-questions';
@@ -25,6 +26,8 @@ export function verifyQuestion(
   switch (question.kind) {
     case 'predict':
       return verifyPredict(runner, question, variants);
+    case 'breaking-point':
+      return verifyBreakingPoint(runner, question);
     case 'transfer':
       return verifyTransfer(question);
     case 'possibilities':

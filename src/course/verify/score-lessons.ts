@@ -8,14 +8,13 @@ import {
   summarizeStrategy,
 } from '../grading/blind-strategies';
 import { getTwinQuestion } from '../grading/choices';
+import { listQuestions } from '../list-questions';
 import type { LessonData } from '../schema/lesson';
 import type { Question, QuestionOf } from '../schema/quiz';
 import { collectVariants, getQuestionVariants } from './labeled-variants';
 import { ScenarioRunner } from './scenario-runner';
 import { scoreTwinStrategy, twinStrategies } from './twin-strategies';
 import { pickWorstOutcome } from './worst-outcome';
-
-const listQuestions = ({ quiz, reserve = [] }: LessonData): Question[] => [...quiz, ...reserve];
 
 const isPrediction = (question: Question): question is QuestionOf<'predict'> => question.kind === 'predict';
 

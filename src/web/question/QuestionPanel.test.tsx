@@ -8,7 +8,7 @@ import { click, type Rendered, render } from '#/web/ui/render.fixture';
 import { QuestionPanel } from './QuestionPanel';
 import type { SavedResponses } from './question-panel-props';
 
-const { scenario, quiz, reserve = [] } = neitherLesson;
+const { scenario, quiz } = neitherLesson;
 const lesson = { slug: 'neither', scenario, module: await loadProtocol(scenario.protocol) };
 
 let page: Rendered;
@@ -29,7 +29,7 @@ afterEach(() => {
 
 /** Mounts a new panel, as a reload does. */
 function open(id: string, initial: SavedResponses = { responses: [], hints: 0 }): void {
-  const question = [...quiz, ...reserve].find((other) => other.id === id) as Question;
+  const question = quiz.find((other) => other.id === id) as Question;
   function Host() {
     const [state, setState] = useState(initial);
     saved = state;

@@ -1,5 +1,6 @@
 /** Formats a question with its key and its feedback, so that a reader can see whether they agree. */
 
+import { formatAccepted, getSides } from '../../grading/breaking-point';
 import type { Question } from '../../schema/quiz';
 
 const formatOption = (isCorrect: boolean, text: string, because?: string): string =>
@@ -22,6 +23,12 @@ function formatAnswers(question: Question): readonly string[] {
         ),
       ];
     }
+    case 'breaking-point':
+      return [
+        `  ${question.label}, from ${question.stops[0]?.value} to ${question.stops.at(-1)?.value}`,
+        formatOption(true, formatAccepted(question)),
+        ...getSides(question).map(({ value, text, because }) => `  at ${value}: ${text} > ${because}`),
+      ];
     case 'transfer':
       return question.options.map(({ isCorrect, text, because }) => formatOption(isCorrect, text, because));
     case 'possibilities':

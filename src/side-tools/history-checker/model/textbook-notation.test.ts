@@ -1,6 +1,6 @@
 import { assert, expect, it } from 'vitest';
 import type { ModelName } from '#/engine/checkers';
-import { reserve } from '../../../../lessons/sequential/lesson';
+import { quiz } from '../../../../lessons/sequential/lesson';
 import { checkRecordedHistory } from './check-recorded-history';
 import { parseInput } from './parse-input';
 
@@ -74,7 +74,7 @@ it.each([
 });
 
 it('agrees with the answers to a lesson’s question in this notation', () => {
-  const question = reserve.find(({ id }) => id === 'two-variables');
+  const question = quiz.find(({ id }) => id === 'two-variables');
   assert(question?.kind === 'possibilities' && question.exhibit);
   const runs = question.exhibit.text.split(/^# .*$/m).slice(1);
   expect(runs.map((text) => check(text, 'sequential').verdict)).toEqual(

@@ -1,4 +1,4 @@
-/** What each core lesson's reserve questions test, by slug. Each line completes "You can now…". */
+/** What each core lesson's question in the final test checks, by slug. Each line completes "You can now…". */
 export const coreSkills: Readonly<Record<string, string>> = {
   neither: 'Tell what may have happened after a timeout',
   'network-is-reliable': 'Resend a lost message without repeating its effect',

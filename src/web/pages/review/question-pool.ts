@@ -2,6 +2,7 @@
 
 import { getTwinQuestion } from '#/course/grading/choices';
 import { listIds } from '#/course/grading/successors';
+import { listQuestions } from '#/course/list-questions';
 import type { LessonData } from '#/course/schema/lesson';
 import type { Question } from '#/course/schema/quiz';
 import { getLessonProgress, type Progress } from '#/web/progress';
@@ -11,26 +12,24 @@ export interface Candidate {
   readonly question: Question;
   /** The question's id, or for a twin that of its original. */
   readonly originalId: string;
-  readonly source: 'quiz' | 'reserve' | 'twin';
+  readonly source: 'quiz' | 'final' | 'twin';
 }
 
 export interface QuestionPool {
   readonly slug: string;
-  /** The reserve first, then the twins, then the quiz. */
+  /** The final test's question first, then the twins, then the quiz. */
   readonly candidates: readonly Candidate[];
 }
 
-export function createPool(
-  slug: string,
-  { quiz, reserve = [] }: Pick<LessonData, 'quiz' | 'reserve'>,
-): QuestionPool {
+export function createPool(slug: string, data: Pick<LessonData, 'quiz' | 'finalQuestion'>): QuestionPool {
   const toCandidates = (questions: readonly Question[], source: Candidate['source']) =>
     questions.map((question) => ({ question, originalId: question.id, source }));
-  const twins = [...reserve, ...quiz].flatMap((original): Candidate[] => {
+  const twins = listQuestions(data).flatMap((original): Candidate[] => {
     const question = original.kind === 'predict' && getTwinQuestion(original);
     return question ? [{ question, originalId: original.id, source: 'twin' }] : [];
   });
-  return { slug, candidates: [...toCandidates(reserve, 'reserve'), ...twins, ...toCandidates(quiz, 'quiz')] };
+  const final = toCandidates(data.finalQuestion ? [data.finalQuestion] : [], 'final');
+  return { slug, candidates: [...final, ...twins, ...toCandidates(data.quiz, 'quiz')] };
 }
 
 export const NEVER_SEEN = -1;

@@ -24,8 +24,11 @@ const createQuestion = (id: string) =>
     twin: { options: [] },
   }) as unknown as Question;
 
-const createPools = (quiz: string[], reserve: string[] = []) => [
-  createPool('cap', { quiz: quiz.map(createQuestion), reserve: reserve.map(createQuestion) }),
+const createPools = (quiz: string[], [finalId]: string[] = []) => [
+  createPool('cap', {
+    quiz: quiz.map(createQuestion),
+    finalQuestion: finalId ? createQuestion(finalId) : undefined,
+  }),
 ];
 
 const answerOn = (days: number, overrides: Partial<PracticeAnswer> = {}): PracticeAnswer => ({
@@ -198,7 +201,7 @@ describe('selectReview', () => {
 
   it('asks the twin of a replaced question’s successor', () => {
     const quiz = [{ ...createQuestion('run'), replaces: ['old'] }];
-    const pools = [createPool('cap', { quiz, reserve: [createQuestion('spare')] })];
+    const pools = [createPool('cap', { quiz, finalQuestion: createQuestion('spare') })];
     expect(getIds(pools, createProgress({ old: true }))).toEqual(['run-twin']);
   });
 
@@ -209,7 +212,7 @@ describe('selectReview', () => {
   it.each([
     ['renamed', createPools(['run', 'renamed'])],
     ['removed', createPools(['run'])],
-    ['moved to the reserve', createPools(['run'], ['q'])],
+    ['moved to the final test', createPools(['run'], ['q'])],
   ])('keeps the due counts if a question is %s', (_, pools) => {
     const progress = createProgress({ run: false, q: true }, { 'cap/q': [answerOn(3)] });
     for (const version of [createPools(['run', 'q']), pools])
@@ -221,7 +224,7 @@ describe('selectTest', () => {
   const getIds = (progress: Progress) =>
     selectTest(createPools(['run', 'q'], ['spare']), progress).map(({ questionId }) => questionId);
 
-  it('asks from the reserve, and then a twin', () => {
+  it('asks the final test’s own question, and then a twin', () => {
     expect(getIds(createProgress({ run: true }))).toEqual(['spare']);
     expect(getIds(createProgress({ run: true }, { 'cap/spare': [answerOn(1)] }))).toEqual(['run-twin']);
   });
@@ -232,7 +235,7 @@ describe('selectTest', () => {
 });
 
 it('practises a topic without any progress, with unseen questions first, and the final test’s last among them', () => {
-  const pools = createPools(['q', 'r'], ['test', 'hard']);
+  const pools = createPools(['hard', 'q', 'r'], ['test']);
   const listIds = (progress: Progress) =>
     selectTopic(pools, progress, ['cap']).map(({ questionId }) => questionId);
   expect(listIds(emptyProgress)).toEqual(['hard', 'q', 'r', 'test']);

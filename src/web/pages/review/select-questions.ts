@@ -17,7 +17,12 @@ export interface SelectedQuestion extends Card {
 }
 
 /** The kinds of question that start a card. A skill takes too long for a daily review. */
-const REVIEWED_KINDS: ReadonlySet<string> = new Set(['predict', 'transfer', 'possibilities']);
+const REVIEWED_KINDS: ReadonlySet<string> = new Set([
+  'predict',
+  'breaking-point',
+  'transfer',
+  'possibilities',
+]);
 
 const select = ({ slug, cardId }: Card, { question }: Candidate): SelectedQuestion => ({
   slug,

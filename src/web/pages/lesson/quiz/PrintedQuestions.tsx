@@ -1,9 +1,11 @@
 /** A lesson's questions as text, for a handout and for pages without JavaScript. */
 
 import type { ComponentType } from 'react';
+import { getSliderRange } from '#/course/grading/breaking-point';
 import { getChoices } from '#/course/grading/choices';
 import type { SkillQuestion } from '#/course/grading/skill-grader';
 import type { Question } from '#/course/schema/quiz';
+import { formatWithUnit } from '#/engine/scenario/knobs';
 import { ExhibitView } from '#/web/question/ExhibitView';
 import { shuffle } from '#/web/question/shuffle';
 import { cx } from '#/web/ui';
@@ -21,6 +23,11 @@ function listOptions(question: Question): readonly string[] {
       return shuffle(options, ({ id }) => `${question.id}/${id}`, isScale ? null : SHUFFLE_SEED).map(
         ({ text }) => text,
       );
+    }
+    case 'breaking-point': {
+      const { min, max, step } = getSliderRange(question);
+      const format = (value: number) => formatWithUnit(value, question.unit);
+      return [`${question.label}: from ${format(min)} to ${format(max)}, in steps of ${format(step)}`];
     }
     case 'possibilities':
       return question.items.map(({ text }) => `${text} Yes / No`);

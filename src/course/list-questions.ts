@@ -1,0 +1,9 @@
+import type { LessonData } from './schema/lesson';
+import type { Question } from './schema/quiz';
+
+/** Lists a lesson's quiz, and then its question of the final test. */
+export const listQuestions = ({
+  quiz,
+  finalQuestion,
+}: Pick<LessonData, 'quiz' | 'finalQuestion'>): Question[] =>
+  finalQuestion ? [...quiz, finalQuestion] : quiz;
