@@ -32,19 +32,22 @@ const BETWEEN_SIDES_MS = 1500;
 type Phase = 'restored' | 'comparing' | 'safe' | 'broken';
 
 /** Returns the player of a stop. Before the answer it stands at its start, and shows the setting without the outcome. */
-function useStopRun({ question, lesson }: Props, value: number, phase: Phase | null) {
+function useStopRun(
+  { question, lesson: { scenario: lessonScenario, module } }: Props,
+  value: number,
+  phase: Phase | null,
+) {
   const isAnswered = phase !== null;
   const isAtEnd = phase === 'restored';
   const { player, stopUs } = useMemo(() => {
-    const { module } = lesson;
-    const scenario = question.scene ? { ...lesson.scenario, scene: question.scene } : lesson.scenario;
+    const scenario = question.scene ? { ...lessonScenario, scene: question.scene } : lessonScenario;
     const variant = question.stops.find((stop) => stop.value === value)?.variant ?? {};
     const created = createQuestionPlayer({ scenario, module, ticker: animationTicker }, variant, undefined);
     const checks = [...question.safe.checks, ...question.broken.checks];
     const ending = isAnswered ? getQuestionEnding({ scenario, module, variant }, checks) : null;
     if (isAtEnd) created.seek(ending?.stopUs ?? created.endUs);
     return { player: created, stopUs: ending?.stopUs ?? null };
-  }, [question, lesson.scenario, lesson.module, value, isAnswered, isAtEnd]);
+  }, [question, lessonScenario, module, value, isAnswered, isAtEnd]);
   return { player, stopUs, playback: useTimedPlayback(isAnswered ? player : null, stopUs, isAtEnd) };
 }
 

@@ -79,7 +79,7 @@ describe('a prediction', () => {
     expect(getTone()).toBe('failure');
     expect(getText('feedback')).toMatch(/^Not quite.*Answer: Once/);
     expect(listOptions('[data-state=wrong]')).toEqual(['zero']);
-    expect(getText('panel')).toContain('The end, primary');
+    expect(getText('panel')).toContain('The end, plain');
     choose('one');
     expect(saved.responses).toEqual(['zero']);
     click(getPart('right-if'));
