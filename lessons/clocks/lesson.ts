@@ -27,6 +27,36 @@ const expectLost = (count: number) => run.counts('discarded', count);
 const twoRounds = (a: number, b: number) => variants.withRounds(variants.withClocks(a, b), [150, 60]);
 
 export const quiz = [
+  ask.breakingPoint(
+    'slow-enough',
+    'One fast clock, one slow',
+    (slowMs) => variants.withGap(variants.withClocks(70, -slowMs), 170),
+    {
+      question:
+        'Replica A’s clock is 70 ms fast. Ann writes “on” at A, and 170 ms later “off” at B. The later timestamp wins. How slow must B’s clock be for “off” to be lost?',
+      section: 'What counts is how far apart the clocks are',
+      hints: ['How far apart must the two clocks be? How much of that does A’s clock already supply?'],
+      reason:
+        '“Off” is lost once the skew is more than the 170 ms between the writes. A’s clock supplies 70 ms, so B’s needs just over 100 ms.',
+      label: 'B’s clock is slow by',
+      unit: 'ms',
+      from: 0,
+      to: 300,
+      step: 20,
+      key: 120,
+      tolerance: 20,
+      safe: {
+        text: 'The lamp ends up off',
+        checks: expectLamps('off'),
+        because: 'Then the clocks are less than 170 ms apart, so “off” still has the later timestamp.',
+      },
+      broken: {
+        text: '“Off” is thrown away',
+        checks: expectLamps('on'),
+        because: 'Less is enough, because the errors of a fast clock and a slow clock add up.',
+      },
+    },
+  ),
   ask.predict('two-wrong-clocks', 'Two wrong clocks', twoRounds(300, 200), {
     replaces: ['fast-clocks'],
     question:

@@ -14,6 +14,32 @@ export const claims = [
 const expectCharges = (length: number) => [{ node: 'payment', list: 'ledger', length }];
 
 export const quiz = [
+  ask.breakingPoint('slow-link', 'A link that only gets slower', variants.retryWithLatency, {
+    question:
+      'Nothing is lost, and the service charges at once for every request. After 330 ms without a receipt, the browser asks once more. From which one-way delay is the card charged twice?',
+    scene: 'compact-charge',
+    section: 'A retry can repeat the work',
+    hints: ['How many messages must arrive before the timeout ends?'],
+    reason:
+      'The request and the receipt must both arrive within 330 ms, so each has 165 ms. The browser can’t tell late from lost.',
+    label: 'One-way delay',
+    unit: 'ms',
+    from: 20,
+    to: 400,
+    step: 20,
+    key: 180,
+    tolerance: 20,
+    safe: {
+      text: 'One charge',
+      checks: expectCharges(1),
+      because: 'With that delay, the receipt is back before the timeout ends, so the browser doesn’t retry.',
+    },
+    broken: {
+      text: 'Two charges',
+      checks: expectCharges(2),
+      because: 'A shorter delay is enough: the timeout must cover the way there and the way back.',
+    },
+  }),
   ask.predict('slow-request', 'A slow request', variants.slowRequest, {
     question:
       'The request needs 300 ms to reach the service. The browser gives up after 200 ms, and doesn’t retry. How many times is the card charged?',

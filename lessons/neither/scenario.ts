@@ -72,3 +72,6 @@ export const threeEndings: Variant = {
   ...withReplies({}, { at: 150 * ms, command: set('account', 'empty') }, loseRequest(3)),
   workload: [10, 210, 410].map((at) => ({ at: at * ms, node: 'browser', op: { f: 'charge', value: 10 } })),
 };
+
+/** Nothing is lost. After 330 ms without a receipt, the browser asks once more. */
+export const retryWithLatency = (latency: number) => withReplies({ latency, timeout: 330, retries: 1 });

@@ -16,6 +16,33 @@ export const claims = [
 const userLeaves = { type: 'completed', outcome: 'unknown' } as const;
 
 export const quiz = [
+  ask.breakingPoint('how-much-slower', 'A database with room to spare', variants.evenlySlower, {
+    question:
+      '50 users come per second, and each waits 1 s. The database can handle 160 requests per second, and then slows down for good. It queues up to 100, and takes the oldest first. At which slowdown does nobody get an answer in time any more?',
+    chart,
+    section: 'Why zero, and not 28?',
+    hints: ['When does the queue start to grow? What stops it before its wait is 1 s?'],
+    reason:
+      'Beyond 3.2×, the database handles fewer than 50 requests per second. Even a small excess makes the queue grow until every answer is late.',
+    label: 'Database slower',
+    unit: '×',
+    from: 1,
+    to: 10,
+    step: 1,
+    key: 4,
+    tolerance: 0,
+    safe: {
+      text: 'Users still get answers',
+      checks: [run.measures('goodput', [11, 13], { atLeast: 1 })],
+      because: 'At that speed, the database still handles more than the 50 requests per second that arrive.',
+    },
+    broken: {
+      text: 'Every answer is too late',
+      checks: [run.measures('goodput', [11, 13], { atMost: 0 })],
+      because:
+        'Less is enough. A single request needn’t take 1 s: it is the wait in the queue that makes it late.',
+    },
+  }),
   ask.transfer('remaining-time', 'Passing on a deadline', {
     question:
       'A caller will wait for 2,000 ms. Authentication takes 700 ms today. The search service skips work that it can’t finish within `timeoutMs`. Ignoring network time, what should line 5 send?',

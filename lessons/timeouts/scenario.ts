@@ -16,3 +16,9 @@ export const withMargin = (minRemainingUs: number): Variant => ({
 
 /** Every request takes equally long, so that a queue's length gives its wait. */
 export const evenWork: Variant = { params: { workDistribution: 'constant' } };
+
+/** The database needs 6.25 ms for each request, until it slows down. */
+export const evenlySlower = (slowdown: number): Variant => ({
+  knobs: { slowdown },
+  params: { ...evenWork.params, databaseWorkUs: 6_250 },
+});

@@ -55,12 +55,14 @@ export const breakingPointGrader: QuestionGrader<BreakingPoint> = {
     if (index < 0) return null;
     const isCorrect = isAccepted(question, Number(response));
     const format = (value: number) => formatWithUnit(value, question.unit);
-    const comparison =
-      Number(response) === question.key
-        ? `The breaking point is ${format(question.key)}.`
-        : `You said ${format(Number(response))}, and the breaking point is ${format(question.key)}.`;
     const side = index < getKeyIndex(question) ? question.safe : question.broken;
-    return { isCorrect, feedback: isCorrect ? comparison : `${comparison} ${side.because}` };
+    const sentences = [
+      Number(response) !== question.key &&
+        `You said ${format(Number(response))}${isCorrect ? ', which is close enough' : ''}.`,
+      !isCorrect && side.because,
+      `The breaking point is ${format(question.key)}.`,
+    ];
+    return { isCorrect, feedback: sentences.filter(Boolean).join(' ') };
   },
   describeKey: (question) => [
     question.tolerance > 0
