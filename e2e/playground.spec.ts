@@ -69,7 +69,7 @@ test.describe('on a phone', () => {
       const getHeight = async (selector: string) => (await page.locator(selector).boundingBox())?.height ?? 0;
       const [height, stageHeight] = [await getHeight(PANEL), await getHeight(`${PANEL} [data-part=stage]`)];
       expect(height).toBeLessThanOrEqual(MAX_PHONE_HEIGHT);
-      await getByPart(panel, 'strip').first().tap();
+      await getByPart(panel, 'strip').filter({ visible: true }).tap();
       await expect(getByPart(panel, 'why-text')).toBeInViewport({ ratio: 1 });
       expect([await getHeight(PANEL), await getHeight(`${PANEL} [data-part=stage]`)]).toEqual([
         height,

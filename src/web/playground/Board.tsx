@@ -1,8 +1,12 @@
 // biome-ignore-all lint/nursery/noInlineStyles: a playground is never prerendered.
-/** The designs side by side: each has a name that puts it on the stage, its numbers and its strip. */
+/**
+ * The designs side by side: each has a name that puts it on the stage, its numbers and its strip.
+ * A phone shows the numbers as a table, and only the strip of the design on the stage.
+ */
 
+import { type CSSProperties, memo, useDeferredValue } from 'react';
 import { useStore } from 'zustand';
-import { formatRowLabel, type Meter } from '#/course/playground/playground';
+import { formatRowLabel, type Meter, type Playground } from '#/course/playground/playground';
 import { readMeter, summarizeRun } from '#/course/playground/read-meter';
 import type { Reading, Status } from '#/engine/running/running-system';
 import { attachUnits, cx } from '#/web/ui';
@@ -12,10 +16,15 @@ import { getStripShare } from './place-bars';
 import type { PlaygroundPlayer } from './playground-player';
 import { Strip } from './Strip';
 
-const SAMPLES: Partial<Record<Meter['type'], (count: number) => string>> = {
-  answered: (count) => `A rate is of the last ${count} results in each line.`,
-  wait: (count) => `A wait is of the answers among the last ${count} results.`,
-};
+const SAMPLED: Partial<Record<Meter['type'], string>> = { answered: 'Each percentage', wait: 'Each wait' };
+
+/** Says which requests the numbers cover. Empty if none of them is of recent requests. */
+function describeSample({ meters, system }: Playground): string {
+  const [subject, other] = new Set(meters.flatMap(({ type }) => SAMPLED[type] ?? []));
+  if (!subject) return '';
+  const lines = system.clientGroups.length > 1 ? ' per line' : '';
+  return `${other ? 'Percentages and waits cover' : `${subject} covers`} the last ${system.recentCount} results${lines}.`;
+}
 
 const toPercent = (share: number): string => `${(100 * share).toFixed(2)}%`;
 
@@ -39,24 +48,33 @@ function LastChange({ player }: { player: PlaygroundPlayer }) {
   );
 }
 
-export function Board({ player }: { player: PlaygroundPlayer }) {
-  useStore(player.store, ({ revision }) => revision);
+/** The session changes in place, so `revision` tells when to draw again. */
+const Rows = memo(function Rows({ player }: { player: PlaygroundPlayer; revision: number }) {
   const shownRow = useStore(player.store, ({ row }) => row);
   const { settings } = player.session;
   const { system, rows, meters } = player.playground;
-  const isTotal = (meter: Meter) =>
-    meter.type === 'wrong' || (meter.type === 'gauge' && system.gauges[meter.gauge]?.isTotal);
-  const note = [...new Set(meters.flatMap(({ type }) => SAMPLES[type]?.(system.recentCount) ?? []))].join(
-    ' ',
-  );
+  function formatLabel(meter: Meter): string {
+    const isTotal = meter.type === 'wrong' || (meter.type === 'gauge' && system.gauges[meter.gauge]?.isTotal);
+    return isTotal ? `${meter.label} so far` : meter.label;
+  }
   const columns = meters.map((meter) => {
     const readings = player.session.runs.map((run) => readMeter(meter, system, run));
     const isDull = readings.every(({ text, tone }) => tone === 'plain' && text === readings[0]?.text);
     return { meter, readings, isDull };
   });
   return (
-    <div className={styles.board} data-part="board">
+    <div
+      className={styles.board}
+      style={{ '--designs': rows.length, '--meters': meters.length } as CSSProperties}
+      data-part="board"
+    >
       <LastChange player={player} />
+      <div className={styles.meterNames} aria-hidden="true">
+        <span />
+        {meters.map((meter) => (
+          <span key={meter.label}>{formatLabel(meter)}</span>
+        ))}
+      </div>
       {rows.map((row, index) => {
         const run = player.getRun(index);
         const label = formatRowLabel(row, settings.values);
@@ -78,8 +96,7 @@ export function Board({ player }: { player: PlaygroundPlayer }) {
                   className={cx(styles.meter, isDull && index !== shownRow && styles.repeated)}
                   data-tone={tone}
                 >
-                  <b>{attachUnits(text)}</b> {meter.label}
-                  {isTotal(meter) && <span className={styles.soFar}> so far</span>}
+                  <b>{attachUnits(text)}</b> <span>{formatLabel(meter)}</span>
                 </span>
               );
             })}
@@ -103,7 +120,14 @@ export function Board({ player }: { player: PlaygroundPlayer }) {
           </span>
         ))}
       </p>
-      {note && <p className={styles.window}>{note}</p>}
+      <p className={styles.window}>{describeSample(player.playground)}</p>
     </div>
+  );
+});
+
+/** Renders between two frames, because a slow CPU can't both render the rows and lay them out within one. */
+export function Board({ player }: { player: PlaygroundPlayer }) {
+  return (
+    <Rows player={player} revision={useDeferredValue(useStore(player.store, ({ revision }) => revision))} />
   );
 }

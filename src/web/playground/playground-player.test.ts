@@ -70,6 +70,18 @@ describe('a playground’s player', () => {
     expect(onGoalMet).not.toHaveBeenCalled();
   });
 
+  it('renews its numbers at most four times per second, but at once for a fault', () => {
+    const { player, play, getState } = start(3);
+    player.toggleFast();
+    const { revision } = getState();
+    play(5);
+    expect(getState().revision - revision).toBeLessThanOrEqual(21);
+    const before = getState().revision;
+    player.apply({ type: 'crash', node: 'A' });
+    player.apply({ type: 'crash', node: 'B' });
+    expect(getState().revision).toBe(before + 2);
+  });
+
   it('still updates its strips with reduced motion', () => {
     const { player, play, getState } = start();
     player.setReducedMotion(true);

@@ -2,16 +2,17 @@
 
 import { useDeferredValue, useEffect, useMemo, useState } from 'react';
 import { type BreakingPoint, getSides, getSliderRange } from '#/course/grading/breaking-point';
+import type { Attempt } from '#/course/grading/question-grader';
 import { getQuestionState } from '#/course/grading/question-state';
 import { getQuestionEnding } from '#/course/puzzles/timed-ending';
 import { formatWithUnit } from '#/engine/scenario/knobs';
 import { animationTicker } from '#/web/player';
 import { CompactSlider } from '#/web/puzzle/controls/CompactSlider';
-import { usePendingResult } from '#/web/puzzle/frame/use-pending-result';
 import { PlayButton, useTimedPlayback } from '#/web/puzzle/playback/playback';
 import { Button } from '#/web/ui';
 import { InlineCode } from '#/web/ui/InlineCode';
 import { useReducedMotion } from '#/web/ui/use-reduced-motion';
+import { AnswerMark } from './AnswerMark';
 import { AnswerTimeline } from './AnswerTimeline';
 import styles from './BreakingPointPanel.module.css';
 import { createQuestionPlayer } from './create-question-player';
@@ -52,7 +53,8 @@ function useStopRun(
 }
 
 /** The slider's range, divided at the breaking point, with the learner's answer on it. */
-function Scale({ question, answer }: { question: BreakingPoint; answer: number }) {
+function Scale({ question, attempt }: { question: BreakingPoint; attempt: Attempt }) {
+  const answer = Number(attempt.response);
   const { min, max } = getSliderRange(question);
   const sides = getSides(question).sort((a, b) => a.value - b.value);
   const toPercent = (value: number) => `${(100 * (value - min)) / (max - min)}%`;
@@ -60,7 +62,8 @@ function Scale({ question, answer }: { question: BreakingPoint; answer: number }
   return (
     <div className={styles.scale}>
       <p>
-        Your answer <b>{formatWithUnit(answer, question.unit)}</b>
+        Your answer <AnswerMark isCorrect={attempt.isCorrect} />{' '}
+        <b>{formatWithUnit(answer, question.unit)}</b>
       </p>
       <svg aria-hidden="true">
         {sides.map(({ value, isBroken }, i) => (
@@ -90,10 +93,6 @@ export function BreakingPointPanel(props: Props) {
     const timer = setTimeout(() => setPhase('broken'), BETWEEN_SIDES_MS);
     return () => clearTimeout(timer);
   }, [phase, hasEnded]);
-  const [hasCompared, setHasCompared] = useState(true);
-  if (!hasCompared && phase === 'broken' && hasEnded) setHasCompared(true);
-  usePendingResult(!hasCompared, props.onPendingChange);
-  const result = hasCompared ? attempt : undefined;
   const format = (value: number) => formatWithUnit(value, question.unit);
   const { situation, asked } = splitQuestion(question.question);
   const hint = question.hints[hintIndex];
@@ -101,7 +100,6 @@ export function BreakingPointPanel(props: Props) {
   function commit(): void {
     onChange({ hints: saved.hints, responses: [String(guess)] });
     setPhase(prefersReducedMotion ? 'broken' : 'comparing');
-    setHasCompared(false);
   }
 
   function showHint(): void {
@@ -110,30 +108,21 @@ export function BreakingPointPanel(props: Props) {
     if (index >= saved.hints) onChange({ responses: saved.responses, hints: index + 1 });
   }
 
-  function show(next: Phase): void {
-    setPhase(next);
-    setHasCompared(true);
-  }
-
   function renderFeedback() {
     if (!attempt) return hint && <FeedbackLine label="Hint:" text={hint} />;
-    if (!result) return null;
     return (
       <>
-        <FeedbackLine label={<AnswerVerdict isCorrect={result.isCorrect} />} text={result.feedback} />
+        <FeedbackLine label={<AnswerVerdict isCorrect={attempt.isCorrect} />} text={attempt.feedback} />
         <FeedbackLine label="Why:" text={question.reason}>
-          {props.sectionUrl && !result.isCorrect && <a href={props.sectionUrl}>Reread the section</a>}
+          {props.sectionUrl && !attempt.isCorrect && <a href={props.sectionUrl}>Reread the section</a>}
         </FeedbackLine>
       </>
     );
   }
 
   function renderWayOn() {
-    if (result) return props.renderNext('primary');
     return attempt ? (
-      <Button key="skip" data-part="go-on" onClick={() => show('restored')}>
-        Skip to the result
-      </Button>
+      props.renderNext('primary')
     ) : (
       <Button variant="primary" data-part="commit" unavailable={guess === start} onClick={commit}>
         {guess === start ? 'Drag the slider' : `It breaks at ${format(guess)}`}
@@ -150,18 +139,13 @@ export function BreakingPointPanel(props: Props) {
       stage={<QuestionRun player={player} playback={playback} />}
       timeline={
         attempt && (
-          <AnswerTimeline
-            player={player}
-            chart={question.chart}
-            stopUs={stopUs}
-            isResultPending={!hasCompared && !hasEnded}
-          />
+          <AnswerTimeline player={player} chart={question.chart} stopUs={stopUs} isResultPending={false} />
         )
       }
       answers={
         attempt ? (
           <>
-            <Scale question={question} answer={Number(attempt.response)} />
+            <Scale question={question} attempt={attempt} />
             <fieldset className={styles.sides} aria-label="Which run the stage shows">
               {sides.map((each) => (
                 <button
@@ -169,7 +153,7 @@ export function BreakingPointPanel(props: Props) {
                   type="button"
                   data-broken={each.isBroken}
                   aria-pressed={each === side}
-                  onClick={() => show(each.isBroken ? 'broken' : 'safe')}
+                  onClick={() => setPhase(each.isBroken ? 'broken' : 'safe')}
                 >
                   <b>{`${each.isBroken ? 'Breaks' : 'Holds'} at ${format(each.value)}`}</b> {each.text}
                 </button>
@@ -188,7 +172,7 @@ export function BreakingPointPanel(props: Props) {
           />
         )
       }
-      tone={result && (result.isCorrect ? 'success' : 'failure')}
+      tone={attempt && (attempt.isCorrect ? 'success' : 'failure')}
       feedback={renderFeedback()}
       tools={
         playback ? (

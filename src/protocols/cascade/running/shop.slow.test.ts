@@ -29,7 +29,7 @@ import { goodputSpec } from '../spec';
 import type { TierState } from '../tier';
 import type { Request } from '../types';
 import { shop } from './shop';
-import type { ShopFacts } from './shop-judge';
+import { listRecent, type ShopFacts } from './shop-judge';
 
 const DESIGNS = [
   { params: { retries: 1 } },
@@ -351,10 +351,8 @@ describe('the judge of a shop', () => {
             );
             return entries?.length;
           };
-          expect(['goodput', 'arrivals'].map((id) => shop.gauges[id]?.read(facts, run.nowUs).value)).toEqual([
-            getRate('users', 'answer'),
-            getRate('database', 'request'),
-          ]);
+          expect(shop.gauges.arrivals?.read(facts, run.nowUs).value).toBe(getRate('database', 'request'));
+          expect(listRecent(facts.timesUs.served, run.nowUs).length).toBe(getRate('users', 'answer'));
         }
       }
     }

@@ -311,10 +311,13 @@ function listFailureClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
       checkStepDown,
     ],
     [
-      /(S[S\d, and]+?) timed out at the same moment: a split vote, and one vote of three never wins/,
+      /(S[S\d, and]+?) timed out at the same moment: a split vote, so they must try again in a later term/,
       (names) => expect(checkSplit(names)).toBe(1),
     ],
-    [/(S[S\d, and]+?) each started that term: a split vote, and one vote of three never wins/, checkSplit],
+    [
+      /(S[S\d, and]+?) each started that term: a split vote, so they must try again in a later term/,
+      checkSplit,
+    ],
     [
       /(S\d) won term (\d+) only ([\d.]+ m?s) after her request, and she doesn’t retry/,
       (node, term, duration) => {

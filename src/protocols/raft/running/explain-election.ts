@@ -257,7 +257,7 @@ function listElectionFailure(candidacy: Candidacy, end: Entry): Part[] {
   const isTie = rivals.every((rival) => rival.timeout.at === timeout.at);
   const how = isTie ? 'timed out at the same moment' : 'each started that term';
   const split: Part = {
-    text: `${listNodes(all)} ${how}: a split vote, and one vote of three never wins.`,
+    text: `${listNodes(all)} ${how}: a split vote, so they must try again in a later term.`,
     messages: rivals.flatMap((rival) =>
       rival.requests.filter(({ sent }) => sent.to === node).flatMap(withReply),
     ),
