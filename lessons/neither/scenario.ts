@@ -56,7 +56,12 @@ export const slowReceiptLost = withReplies({ latency: 150 }, lose(receipt(), 75 
 
 export const retryAfterLostRequest = withReplies({ retries: 1 }, loseRequest());
 export const retryAfterLostReceipt = withReplies({ retries: 1 }, loseReceipt());
-export const requestAndReceiptLost = withReplies({ retries: 2 }, loseRequest(), loseReceipt());
+export const requestAndReceiptsLost = withReplies(
+  { retries: 3 },
+  loseRequest(),
+  loseReceipt(1),
+  loseReceipt(2),
+);
 export const bothRequestsLost = withReplies({ retries: 1 }, loseRequest(1), loseRequest(2));
 
 /** The request takes longer than the browser's timeout. */
