@@ -110,6 +110,31 @@ export const quiz = [
       ),
     ],
   }),
+  ask.breakingPoint('outage', 'An order during an outage', variants.withOutage, {
+    question:
+      'The link goes down just as the app sends an order, and loses all that is sent until it is back. The app waits 120 ms for each “OK”, and repeats the order at most 3 times. Sam remembers IDs. What is the shortest outage that leaves the customer hungry?',
+    section: 'Exactly once needs both sides',
+    hints: ['When does the last copy of the order leave the app?'],
+    reason:
+      'The last repeat leaves at 3 × 120 = 360 ms. IDs prevent duplicates, but a sender that stops repeating can still lose a message.',
+    label: 'Length of the outage',
+    unit: 'ms',
+    from: 50,
+    to: 1050,
+    step: 50,
+    key: 400,
+    tolerance: 50,
+    safe: {
+      text: 'Sam bakes one pizza',
+      checks: [run.counts('pizzas', 1)],
+      because: 'After that outage, the app still has a repeat left, and one copy is enough.',
+    },
+    broken: {
+      text: 'Sam bakes nothing',
+      checks: [run.counts('pizzas', 0)],
+      because: 'A shorter outage is enough: it only has to last until the last repeat has left.',
+    },
+  }),
   ask.transfer('confirm-then-save', 'A sensor with gaps', {
     question:
       'A sensor repeats each reading, with the same ID, until this server acknowledges it. The server sometimes crashes. What can go wrong?',
@@ -140,3 +165,37 @@ export const quiz = [
     ],
   }),
 ];
+
+export const finalQuestion = ask.transfer('stock-scanner', 'A scanner in a warehouse', {
+  question:
+    'A scanner repeats each message, with the same ID, until it is acknowledged. The server sometimes crashes, and then a box can be counted twice. Which change makes every box count exactly once?',
+  exhibit: exhibit.code('stock.ts', [
+    'const seen = new Set(); // in memory',
+    '',
+    'async function onScan(msg) {',
+    '  if (!seen.has(msg.id)) {',
+    '    seen.add(msg.id);',
+    '    await db.addToStock(msg.item, 1);',
+    '  }',
+    '  await acknowledge(msg.id);',
+    '}',
+  ]),
+  section: 'Exactly once needs both sides',
+  hints: ['For each change, let the server crash between any two steps. What does the next repeat do?'],
+  reason:
+    'The receiver must check the ID and save it with its effect in one step, and acknowledge only afterwards.',
+  options: [
+    answer('id-first', 'Save the ID to disk, and then change the stock.').wrong(
+      'After a crash between the two writes, the repeat is skipped, and the box is never counted.',
+    ),
+    answer('id-last', 'Change the stock, and then save the ID to disk.').wrong(
+      'After a crash between the two writes, the repeat looks new, and the box counts twice.',
+    ),
+    answer('together', 'Save the ID and the stock in one transaction.').right(
+      'A crash leaves both or neither. So the repeat is skipped exactly if the box was counted.',
+    ),
+    answer('ack-first', 'Acknowledge, and then change the stock.').wrong(
+      'The scanner stops repeating, so a crash just after the acknowledgement loses the box.',
+    ),
+  ],
+});

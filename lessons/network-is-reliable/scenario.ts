@@ -2,6 +2,8 @@
 
 import {
   bothWays,
+  cut,
+  heal,
   latency,
   lose,
   message,
@@ -57,3 +59,13 @@ export const mostlyConfirmationsLost = withLosses(6, loseOrder(2), loseConfirmat
 export const onlyOrdersLost = withLosses(6, ...[2, 3, 4].map(loseOrder));
 export const onlyConfirmationsLost = withLosses(6, ...[1, 2, 3].map(loseConfirmation));
 export const sentFourTimes = withLosses(1, loseOrder(1), loseConfirmation(1), loseConfirmation(2));
+
+/** One order is sent at 0, 120, 240 and 360 ms at most. The link is down from the start. */
+export const withOutage = (outageMs: number): Variant => ({
+  knobs: { lost: 0, deduplication: 'with the work' },
+  params: { orders: 1, initialDelayUs: 1, sends: 'with retries', retries: 3, timeoutUs: 120 * ms },
+  script: [
+    { at: 0, command: cut(bothWays('app', 'kitchen')) },
+    { at: outageMs * ms, command: heal(bothWays('app', 'kitchen')) },
+  ],
+});
