@@ -48,10 +48,64 @@ export const quiz = [
         option('one-trip', '420 ms', expectMs(420)),
         option('half', '500 ms', expectMs(500)),
         option('work-halved', '600 ms', expectMs(600)),
-        option('unchanged', '1 s', expectMs(1000)),
       ],
       key: 'work-halved',
       because: 'The work shrinks from 800 ms to 400 ms, and the travel still takes 200 ms.',
+    },
+  }),
+  ask.transfer('slow-report', 'A report after a move', {
+    question:
+      'This report became slow when its service moved to another region than the database. Users are next to the service. Which change saves the most time?',
+    exhibit: exhibit.log('Trace of GET /report', [
+      'total                      8,241 ms',
+      'query: list invoices          41 ms',
+      'query: customer 1             41 ms',
+      'query: customer 2             41 ms',
+      '... 198 more, one after the other',
+      'work in the database: 1 ms per query',
+    ]),
+    section: 'You can’t see the problem on your own computer',
+    hints: ['How much of each 41 ms is work, and how much is travel?'],
+    reason: 'Count the round trips. A query for each entry of a list pays for the distance each time.',
+    options: [
+      answer('batch', 'Load all customers in one query.').right(
+        'With one query for all customers, two round trips replace 201. That saves about 8 s.',
+      ),
+      answer('index', 'Add an index on the customer id.').wrong(
+        'The database works for only 201 ms in all. An index can’t save more than that.',
+      ),
+      answer('pool', 'Allow more database connections.').wrong(
+        'Each query waits for the one before, so the other connections would stay idle.',
+      ),
+      answer('bandwidth', 'Buy more bandwidth between the regions.').wrong(
+        'More bandwidth carries more data per second. A small query still needs 40 ms there and back.',
+      ),
+    ],
+  }),
+  ask.breakingPoint('five-batches', 'A longer menu', variants.inFiveBatches, {
+    question:
+      'Nora’s phone loads 30 dishes. It asks for 6 dishes per request, and waits for each answer before it asks again. The server works 4 ms on each dish. What is the shortest one-way delay at which the menu takes more than 300 ms?',
+    section: 'If the wait is travel, make fewer round trips',
+    hints: ['How much of the 300 ms is work? How many messages travel one after another?'],
+    reason:
+      'The work takes 120 ms, which leaves 180 ms for 5 round trips. That is 10 messages in a row, so each may take 18 ms.',
+    label: 'One-way delay',
+    unit: 'ms',
+    from: 5,
+    to: 100,
+    step: 5,
+    key: 20,
+    tolerance: 5,
+    safe: {
+      text: 'The menu loads within 300 ms',
+      checks: [run.counts('ms', { atMost: 300 })],
+      because: 'That is still fast enough: the phone pays for a round trip per request, not per dish.',
+    },
+    broken: {
+      text: 'The menu takes over 300 ms',
+      checks: [run.counts('ms', { atLeast: 301 })],
+      because:
+        'A shorter delay is enough: each of the 5 requests travels there and back, and the work comes on top.',
     },
   }),
   ask.transfer('checkout-trips', 'Round trips in a checkout page', {
@@ -117,33 +171,37 @@ export const quiz = [
       ),
     ],
   }),
-  ask.transfer('slow-report', 'A report after a move', {
-    question:
-      'This report became slow when its service moved to another region than the database. Users are next to the service. Which change saves the most time?',
-    exhibit: exhibit.log('Trace of GET /report', [
-      'total                      8,241 ms',
-      'query: list invoices          41 ms',
-      'query: customer 1             41 ms',
-      'query: customer 2             41 ms',
-      '... 198 more, one after the other',
-      'work in the database: 1 ms per query',
-    ]),
-    section: 'You can’t see the problem on your own computer',
-    hints: ['How much of each 41 ms is work, and how much is travel?'],
-    reason: 'Count the round trips. A query for each entry of a list pays for the distance each time.',
-    options: [
-      answer('batch', 'Load all customers in one query.').right(
-        'With one query for all customers, two round trips replace 201. That saves about 8 s.',
-      ),
-      answer('index', 'Add an index on the customer id.').wrong(
-        'The database works for only 201 ms in all. An index can’t save more than that.',
-      ),
-      answer('pool', 'Allow more database connections.').wrong(
-        'Each query waits for the one before, so the other connections would stay idle.',
-      ),
-      answer('bandwidth', 'Buy more bandwidth between the regions.').wrong(
-        'More bandwidth carries more data per second. A small query still needs 40 ms there and back.',
-      ),
-    ],
-  }),
 ];
+
+export const finalQuestion = ask.transfer('profile-page', 'A slow profile page', {
+  question:
+    'A round trip takes 80 ms. The link and the server have room for all calls at once, and only `getFeed` needs noticeable work. Which part adds the most to this page’s wait?',
+  exhibit: exhibit.code('profile.ts', [
+    'const user = await getUser(id);',
+    '// 40 photos',
+    'await Promise.all(user.photos.map(getPhoto));',
+    '// 6 groups',
+    'for (const group of user.groups) {',
+    '  await getGroup(group);',
+    '}',
+    '// 500 posts, 200 ms of work',
+    'await getFeed(id);',
+  ]),
+  section: 'If the wait is travel, make fewer round trips',
+  hints: ['For each part, count the round trips that wait for each other.'],
+  reason: 'Count the round trips that follow one another, not the calls or the rows.',
+  options: [
+    answer('photos', 'Loading the 40 photos').wrong(
+      'These are the most calls, but they travel at the same time, and take about 80 ms together.',
+    ),
+    answer('groups', 'Loading the 6 groups').right(
+      'Each call waits for the one before, so 6 round trips take 480 ms.',
+    ),
+    answer('feed', 'Loading the 500 posts').wrong(
+      'This is the slowest single call, but one round trip and its work take only 280 ms.',
+    ),
+    answer('user', 'Loading the user').wrong(
+      'Everything else waits for this call, but it adds only one round trip of 80 ms.',
+    ),
+  ],
+});
