@@ -53,32 +53,6 @@ export const quiz = [
         'At 40 s, 3,000 kB were waiting, which is 15 s of sending. The spare 100 kB per second cleared them by 70 s.',
     },
   }),
-  ask.transfer('audit-buffer', 'A bigger buffer for audit logs', {
-    question:
-      'A colleague asks you to review this proposal. The rates stay the same day and night. What will happen?',
-    exhibit: exhibit.proposal('Proposal: stop losing audit records', [
-      'Our servers write 12 MB of audit records per second. The link to the archive carries 10 MB per second. The buffer of 1 GB is full, and we drop records.',
-      'We will replace it with an empty buffer of 100 GB. Then every record will reach the archive.',
-    ]),
-    section: 'A buffer absorbs a burst, but not an overload',
-    hints: ['By how much does the buffer grow per second? When does it shrink?'],
-    reason:
-      'A buffer absorbs bursts. If you always send more than the link carries, you must send less or get a faster link.',
-    options: [
-      answer('later', 'Drops return within a day, and records arrive hours late.').right(
-        'The buffer grows by 2 MB per second, so it is full after 14 hours. Then each record waits for almost 3 hours.',
-      ),
-      answer('steady', 'Drops stop, and records arrive about 20 % later than today.').wrong(
-        'The delay doesn’t settle at 20 % more. The excess adds up every second.',
-      ),
-      answer('no-loss', 'Drops stop forever, but records arrive hours late.').wrong(
-        'Drops stop only while there is room. What would ever make room again?',
-      ),
-      answer('same-delay', 'Drops return within a day, and the delay stays as it is.').wrong(
-        'A record waits for all the data before it. A full buffer that is 100 times as large means 100 times the wait.',
-      ),
-    ],
-  }),
   ask.transfer('live-map', 'A map that shows old positions', {
     question:
       'A van sends its position to a live map. Only the newest position matters. The van’s link will stay this slow. Which change keeps the map up to date?',
@@ -104,6 +78,59 @@ export const quiz = [
       ),
       answer('nine', 'Create 9 positions per second.').wrong(
         'Nine positions per second are still more than the link carries. The queue grows more slowly, but it grows.',
+      ),
+    ],
+  }),
+  ask.breakingPoint('slower-link', 'A cheaper link', variants.withBandwidth, {
+    question:
+      'The camera sends a 200 kB picture each second, and none is dropped. The pizza is done at 80 s, and burns unless Sam sees that picture by 90 s. What is the highest bandwidth at which the pizza burns?',
+    section: 'An overloaded link falls further and further behind',
+    hints: ['How much data must cross the link before Sam sees the picture taken at 80 s?'],
+    reason:
+      'About 80 pictures, or 16,000 kB, must cross within 90 s. That takes about 178 kB/s. A small shortfall adds up every second.',
+    label: 'Bandwidth',
+    unit: 'kB/s',
+    from: 260,
+    to: 160,
+    step: 5,
+    key: 175,
+    tolerance: 5,
+    safe: {
+      text: 'Sam saves the pizza',
+      checks: [run.counts('burnt', 0)],
+      because:
+        'That link is enough for this pizza: the video may fall behind, as long as it is less than 10 s late at 80 s.',
+    },
+    broken: {
+      text: 'The pizza burns',
+      checks: [run.counts('burnt', 1)],
+      because:
+        'It burns on a faster link too: each picture waits for all the older ones, so the delay keeps growing.',
+    },
+  }),
+  ask.transfer('audit-buffer', 'A bigger buffer for audit logs', {
+    question:
+      'A colleague asks you to review this proposal. The rates stay the same day and night. What will happen?',
+    exhibit: exhibit.proposal('Proposal: stop losing audit records', [
+      'Our servers write 12 MB of audit records per second. The link to the archive carries 10 MB per second. The buffer of 1 GB is full, and we drop records.',
+      'We will replace it with an empty buffer of 100 GB. Then every record will reach the archive.',
+    ]),
+    section: 'A buffer absorbs a burst, but not an overload',
+    hints: ['By how much does the buffer grow per second? When does it shrink?'],
+    reason:
+      'A buffer absorbs bursts. If you always send more than the link carries, you must send less or get a faster link.',
+    options: [
+      answer('later', 'Drops return within a day, and records arrive hours late.').right(
+        'The buffer grows by 2 MB per second, so it is full after 14 hours. Then each record waits for almost 3 hours.',
+      ),
+      answer('steady', 'Drops stop, and records arrive about 20 % later than today.').wrong(
+        'The delay doesn’t settle at 20 % more. The excess adds up every second.',
+      ),
+      answer('no-loss', 'Drops stop forever, but records arrive hours late.').wrong(
+        'Drops stop only while there is room. What would ever make room again?',
+      ),
+      answer('same-delay', 'Drops return within a day, and the delay stays as it is.').wrong(
+        'A record waits for all the data before it. A full buffer that is 100 times as large means 100 times the wait.',
       ),
     ],
   }),

@@ -32,3 +32,7 @@ export const earlyZoom = withZoom(200, 20);
 export const lateZoom = withZoom(200, 70);
 export const zoomWithoutHeadroom = withZoom(100, 20);
 export const longZoom = withZoom(200, 10, 30);
+
+export const withBandwidth = (kBPerSecond: number): Variant => ({
+  knobs: { link: kBPerSecond, picture: 200 },
+});
