@@ -9,6 +9,49 @@ export const claims = [
 ];
 
 export const quiz = [
+  ask.predict('mac-only', 'Hiding an order or protecting it', variants.withAttack('read', 'mac'), {
+    replaces: ['readable-order'],
+    question:
+      'Nora’s order has a MAC (a checksum made with a secret key), but isn’t encrypted. Your router has no key. It looks for her card number, and passes the order on unchanged. What happens?',
+    section: 'You need both a MAC and a certificate',
+    hints: ['Does a MAC change the text of a message? Does reading a message change it?'],
+    reason: 'Encryption hides a message, and a MAC reveals changes. Neither does the other’s job.',
+    pauseBefore: { type: 'delivered', kind: 'order', to: 'router' },
+    options: [
+      option('hidden', 'You get no number, and Sam bakes.', numbers({ cards: 0, pizzas: 1 }))
+        .because('A MAC is only added to the order. The text beside it stays readable.')
+        .rightIf('the order is encrypted too', variants.withAttack('read', 'encrypt', 'mac')),
+      option('unnoticed', 'You get the number, and Sam bakes.', numbers({ cards: 1, pizzas: 1 })).because(
+        'The MAC hides nothing. You changed no bit, so it still matched, and Sam noticed nothing.',
+      ),
+      option('noticed', 'You get the number, but Sam refuses.', numbers({ cards: 1, pizzas: 0 }))
+        .because('Reading leaves no trace in a message. Sam rejects an order only if it was changed.')
+        .rightIf('your router also flips a bit', variants.bitFlippedWithOnlyMac),
+    ],
+  }),
+  ask.predict('exact-copy', 'A router that copies', variants.withoutIds('copy'), {
+    question:
+      'Nora orders one pizza, with encryption, a MAC and a checked certificate. Sam remembers no IDs. Your router has no key, and sends him the order and an exact copy. How many pizzas does he bake?',
+    section: 'What if the router sends a copy?',
+    hints: ['Which of Sam’s checks could give a different result for the copy?'],
+    reason:
+      'A MAC shows who made a message, and that it is unchanged. It doesn’t show that the message is new.',
+    pauseBefore: { type: 'delivered', kind: 'order', to: 'router' },
+    isScale: true,
+    options: [
+      option('none', 'None', run.counts('pizzas', 0))
+        .because('Copying changes no bit, so Sam noticed no attack, and accepted both messages.')
+        .rightIf('your router flips a bit instead', variants.withoutIds('flip')),
+      option('one', 'One', run.counts('pizzas', 1))
+        .because(
+          'You need no key to copy a message with its MAC. The copy passed the same check as the order.',
+        )
+        .rightIf('Sam remembers IDs', variants.replayed),
+      option('two', 'Two', run.counts('pizzas', 2)).because(
+        'The copy has a correct MAC too, and Sam doesn’t know that he has seen it before.',
+      ),
+    ],
+  }),
   ask.possibilities('unchecked-token', 'TLS without the certificate check', {
     replaces: ['no-certificate-check', 'unchecked-certificate'],
     question:
@@ -66,26 +109,6 @@ export const quiz = [
       ),
     ],
   }),
-  ask.predict('mac-only', 'Hiding an order or protecting it', variants.withAttack('read', 'mac'), {
-    replaces: ['readable-order'],
-    question:
-      'Nora’s order has a MAC (a checksum made with a secret key), but isn’t encrypted. Your router has no key. It looks for her card number, and passes the order on unchanged. What happens?',
-    section: 'You need both a MAC and a certificate',
-    hints: ['Does a MAC change the text of a message? Does reading a message change it?'],
-    reason: 'Encryption hides a message, and a MAC reveals changes. Neither does the other’s job.',
-    pauseBefore: { type: 'delivered', kind: 'order', to: 'router' },
-    options: [
-      option('hidden', 'You get no number, and Sam bakes.', numbers({ cards: 0, pizzas: 1 }))
-        .because('A MAC is only added to the order. The text beside it stays readable.')
-        .rightIf('the order is encrypted too', variants.withAttack('read', 'encrypt', 'mac')),
-      option('unnoticed', 'You get the number, and Sam bakes.', numbers({ cards: 1, pizzas: 1 })).because(
-        'The MAC hides nothing. You changed no bit, so it still matched, and Sam noticed nothing.',
-      ),
-      option('noticed', 'You get the number, but Sam refuses.', numbers({ cards: 1, pizzas: 0 }))
-        .because('Reading leaves no trace in a message. Sam rejects an order only if it was changed.')
-        .rightIf('your router also flips a bit', variants.bitFlippedWithOnlyMac),
-    ],
-  }),
   ask.transfer('signed-webhook', 'A webhook with a MAC', {
     question:
       'A partner sends payout requests with a message authentication code (MAC). An attacker finds a complete old request in a log, and can reach this endpoint, but has no key. Which change stops the attacker from causing a payout?',
@@ -98,7 +121,7 @@ export const quiz = [
       '  payOut(parse(request.body));',
       '}',
     ]),
-    section: 'A MAC must cover the message’s ID',
+    section: 'What if the router sends a copy?',
     hints: [
       'The attacker sends the request again, unchanged. Does the code still fit?',
       'Which parts of a request can the attacker change without breaking the code?',

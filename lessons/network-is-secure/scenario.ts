@@ -41,3 +41,9 @@ export const secondOrderFlipped = (...protections: readonly Protection[]): Varia
     { id: 'second-order', at: 600 * ms, node: 'phone', op: { f: 'order', value: 1 } },
   ],
 });
+
+/** All three protections are on, but Sam remembers no IDs. */
+export const withoutIds = (attack: string): Variant => ({
+  ...withAttack(attack, ...PROTECTIONS),
+  params: { deduplication: 'never' },
+});
