@@ -94,6 +94,32 @@ export const quiz = [
       ),
     ],
   }),
+  ask.breakingPoint('longest-ttl', 'A move on a slow network', variants.moveOnSlowLinks, {
+    question:
+      'Every message takes 1.8 s. Sam moves just after the address book has sent Nora “Elm St”, and a hairdresser gets that shop 7 s later. Once her phone has the address, it orders twice per second. What is the shortest TTL at which an order reaches the hairdresser?',
+    section: 'A TTL starts when the answer arrives',
+    hints: ['When does the phone’s TTL begin? When does its last order for Elm St arrive?'],
+    reason:
+      'The address travels for 1.8 s, and so does the last order. That leaves 7 − 3.6 = 3.4 s for the TTL.',
+    label: 'TTL (time to live)',
+    unit: 's',
+    from: 1,
+    to: 20,
+    step: 1,
+    key: 4,
+    tolerance: 1,
+    safe: {
+      text: 'Every order finds a kitchen',
+      checks: numbers({ misdirected: 0 }),
+      because: 'With that TTL, the last order for Elm St arrives while the old kitchen is still open.',
+    },
+    broken: {
+      text: 'An order reaches the hairdresser',
+      checks: numbers({ misdirected: { atLeast: 1 } }),
+      because:
+        'A shorter TTL is enough: it begins only when the address arrives, and the last order must travel too.',
+    },
+  }),
   ask.transfer('ttl-plan', 'Lowering a TTL before a move', {
     question:
       'Every client keeps an address for the TTL (time to live) that came with it. Until when can a client still use the old address?',

@@ -1,13 +1,8 @@
 /** Sam's move with Nora as his only customer: the system and the conditions that puzzles and sandbox share. */
 
 import { adapt, anyOf, keyMoment, ms, now, range, run, second, withoutNodes } from '#/course/author';
-import scenario from './scenario';
+import scenario, { moveAt } from './scenario';
 import timeline from './timeline';
-
-export const moveAt = (at: number) => [
-  { at, node: 'old', op: { f: 'move out' } },
-  { at, node: 'book', op: { f: 'move' } },
-];
 
 export const noraAlone = adapt(withoutNodes(scenario, 'ben', 'ivy'), {
   params: { orders: 3, intervalUs: 4 * second, timeoutUs: 3 * second },

@@ -23,12 +23,11 @@ import {
   liveMove,
   losesOrder,
   misdirected,
-  moveAt,
   noraAlone,
   secondOrder,
   usesStaleCopy,
 } from './move';
-import scenario from './scenario';
+import scenario, { moveAt } from './scenario';
 import timeline from './timeline';
 
 const hasUsedOakStreet = run.has({ type: 'persisted', node: 'new', key: 'ledger' });

@@ -3,7 +3,7 @@
  * address.
  */
 
-import type { Variant } from '#/course/author';
+import { bothWays, ms, rule, second, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/orders/scenarios/topology-does-not-change';
 
@@ -24,3 +24,25 @@ export const lookupAfterErrorWithDrain: Variant = {
 export const lookupAfterErrorWithLongTtl: Variant = {
   knobs: { ...lookupAfterError.knobs, 'address-ttl': 20 },
 };
+
+export const moveAt = (at: number) => [
+  { at, node: 'old', op: { f: 'move out' } },
+  { at, node: 'book', op: { f: 'move' } },
+];
+
+const slowLinks = bothWays('nora', 'book', 'old', 'new');
+
+/** The first order causes the only lookup before the move. The others follow its answer. */
+const norasOrders = [10, ...Array.from({ length: 10 }, (_, i) => 4000 + 500 * i)].map((atMs) => ({
+  at: atMs * ms,
+  node: 'nora',
+  op: { f: 'order', value: 1 },
+}));
+
+/** Messages take 1.8 s. Sam moves just after the book has answered, and Elm St stays open for 7 s. */
+export const moveOnSlowLinks = (ttlSeconds: number): Variant => ({
+  knobs: { 'address-ttl': ttlSeconds, 'grace-period': 7 },
+  params: { orders: 0, timeoutUs: 10 * second },
+  script: [{ at: 0, command: rule(slowLinks, { latency: { profile: 'constant', us: 1800 * ms } }) }],
+  workload: [...norasOrders, ...moveAt(1820 * ms)],
+});
