@@ -23,32 +23,6 @@ const expectOnlyLost = (order: ReturnType<typeof orderArrives>, next: typeof ord
 ];
 
 export const quiz = [
-  ask.transfer('cents', 'Changing the unit of a field', {
-    question:
-      'Your API replies with `price` in dollars, and you want to use cents. Old phone apps will stay in use for years. They ignore fields that they don’t know. Which reply can you start to send today?',
-    exhibit: exhibit.code('Today’s reply, and the old app', [
-      '// server',
-      'reply({ price: 12 });',
-      '',
-      '// old app',
-      'show("$" + (response.price ?? 0));',
-    ]),
-    section: 'Silence doesn’t prove that the old name is gone',
-    hints: ['Run the old app’s line with each reply. What does the customer see?'],
-    reason: 'In a reply, add the new field and keep the old one. Never give an old name a new meaning.',
-    options: [
-      answer('both', '`{ price: 12, priceCents: 1200 }`').right(
-        'Old apps show $12, and new apps read the new field.',
-      ),
-      answer('unit', '`{ price: 1200, unit: "cents" }`').wrong('Old apps ignore `unit`, and show $1200.'),
-      answer('version', '`{ priceCents: 1200, version: 2 }`').wrong(
-        'Old apps don’t check the version. They find no `price`, and show $0 without an error.',
-      ),
-      answer('moved', '`{ price: 1200, priceDollars: 12 }`').wrong(
-        'Old apps don’t know `priceDollars`. They read `price`, and show $1200.',
-      ),
-    ],
-  }),
   ask.predict('apps-first', 'Orders on their way during a rename', variants.withDeployTimes(6, 5, 5, 5), {
     question:
       'Both apps order often, and switch to “deliverTo” at 5 s. Sam reads only “address” until 6 s, then both names for 5 s. Web orders travel 0.7 s, phone orders 1.7 s. Which app loses an address?',
@@ -90,6 +64,58 @@ export const quiz = [
       key: 'phone',
       because:
         'The phone’s last old order left before 5 s, but arrived after Sam had dropped “address”. The web shop’s old orders all came in time.',
+    },
+  }),
+  ask.transfer('cents', 'Changing the unit of a field', {
+    question:
+      'Your API replies with `price` in dollars, and you want to use cents. Old phone apps will stay in use for years. They ignore fields that they don’t know. Which reply can you start to send today?',
+    exhibit: exhibit.code('Today’s reply, and the old app', [
+      '// server',
+      'reply({ price: 12 });',
+      '',
+      '// old app',
+      'show("$" + (response.price ?? 0));',
+    ]),
+    section: 'Silence doesn’t prove that the old name is gone',
+    hints: ['Run the old app’s line with each reply. What does the customer see?'],
+    reason: 'In a reply, add the new field and keep the old one. Never give an old name a new meaning.',
+    options: [
+      answer('both', '`{ price: 12, priceCents: 1200 }`').right(
+        'Old apps show $12, and new apps read the new field.',
+      ),
+      answer('unit', '`{ price: 1200, unit: "cents" }`').wrong('Old apps ignore `unit`, and show $1200.'),
+      answer('version', '`{ priceCents: 1200, version: 2 }`').wrong(
+        'Old apps don’t check the version. They find no `price`, and show $0 without an error.',
+      ),
+      answer('moved', '`{ price: 1200, priceDollars: 12 }`').wrong(
+        'Old apps don’t know `priceDollars`. They read `price`, and show $1200.',
+      ),
+    ],
+  }),
+  ask.breakingPoint('slower-phone', 'A phone that never updates', variants.withSlowerPhone, {
+    question:
+      'Only the phone app still sends “address”, once per second. Sam stops reading that name when it hasn’t arrived for 4 s. The phone’s orders take 1.7 s, until its link suddenly gets slower. What is the shortest new delay at which a pizza loses its address?',
+    section: 'Silence doesn’t prove that the old name is gone',
+    hints: ['How far apart do the last fast order and the first slow order arrive?'],
+    reason:
+      'The gap is 1 s plus the increase in delay. It passes 4 s when the delay grows by more than 3 s, to over 4.7 s.',
+    label: 'Phone’s new delay',
+    unit: 's',
+    from: 2,
+    to: 5.4,
+    step: 0.2,
+    key: 4.8,
+    tolerance: 0.2,
+    safe: {
+      text: 'Every pizza has an address',
+      checks: numbers({ lost: 0 }),
+      because:
+        'Sam sees only the gaps between arrivals, not how long an order travels. With that delay, no gap reaches 4 s.',
+    },
+    broken: {
+      text: 'Pizzas lose their address',
+      checks: numbers({ lost: { atLeast: 1 } }),
+      because: 'A shorter delay is enough: the gap also includes the second between two orders.',
     },
   }),
   ask.transfer('rename-column', 'Renaming a database column', {
