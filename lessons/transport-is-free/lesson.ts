@@ -85,6 +85,31 @@ export const quiz = [
       ),
     ],
   }),
+  ask.breakingPoint('busy-courier', 'A courier with more to report', variants.withReports, {
+    question:
+      'Polling every 10 s costs the shop $10.80 per minute. To save money, the tracker now pushes each report, and the phone polls only every 30 s. A push costs as much as an answer. What is the smallest number of reports per minute that makes the bill higher than before?',
+    section: 'Push for speed, and poll to repair',
+    hints: ['How many messages did the tracker send per minute? Which does it send now?'],
+    reason:
+      'The old bill paid for 6 answers. That now pays for 2 answers and 4 pushes. Push saves money only while changes are rare.',
+    label: 'Reports per minute',
+    unit: '',
+    from: 1,
+    to: 8,
+    step: 1,
+    key: 5,
+    tolerance: 0,
+    safe: {
+      text: 'The bill is at most $10.80',
+      checks: [run.counts('dollars', { atMost: 10.8 })],
+      because: 'Those pushes and the 2 answers are still no more than the 6 answers of before.',
+    },
+    broken: {
+      text: 'The bill is over $10.80',
+      checks: [run.counts('dollars', { atLeast: 10.9 })],
+      because: 'Fewer reports are enough: the shop pays for each push, and still for 2 answers per minute.',
+    },
+  }),
   ask.transfer('flag-polling', 'The bill for feature flags', {
     question:
       'You pay for each byte that the flag server sends. The file changes about twice per day. Servers must have a change within 15 s, even if a single message gets lost. Which change saves the most and still meets that goal?',

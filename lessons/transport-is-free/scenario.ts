@@ -1,7 +1,17 @@
 /** Nora's phone, the shop's tracker and a courier. Every byte that the tracker sends is billed. */
 
-import { lose, message, ms, param, range, type ScriptItem, slider, type Variant } from '#/course/author';
-import scenario from '#/protocols/live-updates/scenarios/transport-is-free';
+import {
+  lose,
+  message,
+  ms,
+  param,
+  range,
+  type ScriptItem,
+  second,
+  slider,
+  type Variant,
+} from '#/course/author';
+import scenario, { createReport } from '#/protocols/live-updates/scenarios/transport-is-free';
 
 export default scenario;
 
@@ -35,3 +45,14 @@ export const changeLost: Variant = { ...push, script: loseLastChange };
 export const firstChangeLost: Variant = { ...push, script: [loseChange(1)] };
 export const secondChangeLost: Variant = { ...push, script: [loseChange(2)] };
 export const lastTwoChangesLost: Variant = { ...push, script: [loseChange(2), loseChange(3)] };
+
+/** The tracker pushes this many reports in the minute, and the phone polls every 30 s. */
+export const withReports = (count: number): Variant => ({
+  knobs: { delivery: 'both', 'poll-interval': 30 },
+  workload: Array.from({ length: count }, (_, i) =>
+    createReport(
+      Math.round(((i + 1) * 55 * second) / count),
+      i === count - 1 ? 'at the door' : `${count - 1 - i} km away`,
+    ),
+  ),
+});
