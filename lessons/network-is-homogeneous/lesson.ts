@@ -19,34 +19,6 @@ const expectTimeouts = (...apps: readonly string[]) =>
   );
 
 export const quiz = [
-  ask.transfer('regional-timeout', 'Callers in three regions', {
-    question:
-      'Of 1,000 healthy calls, 999 finish within the time called p99.9. In each region, you want at most 1 false alarm per 1,000 calls, and to notice real failures soon. Which timeout do you choose?',
-    exhibit: exhibit.log('Response times by caller', [
-      'caller   share  average    p99.9',
-      'local     90 %    10 ms    40 ms',
-      'europe     9 %    90 ms   180 ms',
-      'asia       1 %   250 ms   700 ms',
-    ]),
-    section: 'Measure each link',
-    hints: ['Check each choice for Asia, and for local callers.'],
-    reason:
-      'Set a timeout from the slow end of each link’s own times, not from an average or from other links.',
-    options: [
-      answer('own-tail', 'For each region, a little above its p99.9').right(
-        'Few healthy calls take longer, and local callers still notice a failure quickly.',
-      ),
-      answer('own-average', 'For each region, a little above its average').wrong(
-        'A timeout just above the average turns the many slower, healthy calls into false alarms.',
-      ),
-      answer('worst', 'For all regions, a little above Asia’s p99.9').wrong(
-        'With Asia’s timeout for all, false alarms are rare, but 90 % of the callers wait over 17 times as long as they need to.',
-      ),
-      answer('overall', 'For all regions, ten times the overall average').wrong(
-        'The overall average is about 20 ms, because most calls are local. Most calls from Asia would time out.',
-      ),
-    ],
-  }),
   ask.predict('same-hiccup', 'Answers suddenly get slower', variants.slowerWithAdaptiveTimeout, {
     question:
       'Answers take about 10 ms in the office, 400 ms on the train and 600 ms on the ferry. So far, each app’s adaptive timeout is 2 to 3 times that. Now all answers take 200 ms more. Which apps time out?',
@@ -92,10 +64,94 @@ export const quiz = [
         'The train had about 600 ms to spare, and the ferry 900 ms. A timeout adapts only after the slow answer has come.',
     },
   }),
+  ask.transfer('regional-timeout', 'Callers in three regions', {
+    question:
+      'Of 1,000 healthy calls, 999 finish within the time called p99.9. In each region, you want at most 1 false alarm per 1,000 calls, and to notice real failures soon. Which timeout do you choose?',
+    exhibit: exhibit.log('Response times by caller', [
+      'caller   share  average    p99.9',
+      'local     90 %    10 ms    40 ms',
+      'europe     9 %    90 ms   180 ms',
+      'asia       1 %   250 ms   700 ms',
+    ]),
+    section: 'How long should each app wait?',
+    hints: ['Check each choice for Asia, and for local callers.'],
+    reason:
+      'Set a timeout from the slow end of each link’s own times, not from an average or from other links.',
+    options: [
+      answer('own-tail', 'For each region, a little above its p99.9').right(
+        'Few healthy calls take longer, and local callers still notice a failure quickly.',
+      ),
+      answer('own-average', 'For each region, a little above its average').wrong(
+        'A timeout just above the average turns the many slower, healthy calls into false alarms.',
+      ),
+      answer('worst', 'For all regions, a little above Asia’s p99.9').wrong(
+        'With Asia’s timeout for all, false alarms are rare, but 90 % of the callers wait over 17 times as long as they need to.',
+      ),
+      answer('overall', 'For all regions, ten times the overall average').wrong(
+        'The overall average is about 20 ms, because most calls are local. Most calls from Asia would time out.',
+      ),
+    ],
+  }),
+  ask.breakingPoint('longest-pause', 'A timeout with a minimum', variants.pauseWithMinimum, {
+    question:
+      'Today, answers take 10 ms in the office, 120 ms on the train and 600 ms on the ferry. After its first answer, each app sets its timeout to 3 times that, but at least 450 ms. Then Sam pauses before he answers. What is the shortest pause that causes a false alarm?',
+    section: 'A pause needs the same margin on every link',
+    hints: ['Work out each app’s timeout. Which timeout is closest to that app’s usual answer time?'],
+    reason:
+      'The margins are 440 ms in the office, 330 ms on the train and 1,200 ms on the ferry. The smallest decides, not the fastest or the slowest link.',
+    label: 'Sam’s pause',
+    unit: 'ms',
+    from: 0,
+    to: 800,
+    step: 50,
+    key: 350,
+    tolerance: 50,
+    safe: {
+      text: 'Every answer comes in time',
+      checks: numbers({ alarms: 0 }),
+      because:
+        'After that pause, every answer still arrives before its timeout, which is never under 450 ms.',
+    },
+    broken: {
+      text: 'The train raises a false alarm',
+      checks: [run.has({ type: 'timer fired', node: 'train', name: 'wait for order 2' })],
+      because:
+        'A shorter pause is enough: the train also waits only 450 ms, and its link uses 120 ms of that.',
+    },
+  }),
+  ask.transfer('adaptive-floor', 'Reviewing an adaptive timeout', {
+    question:
+      'This client reports a failure when a call times out. For an hour, every answer takes almost exactly 2 ms. Then the healthy server pauses once, for 30 ms. What happens?',
+    exhibit: exhibit.code('timeout.ts', [
+      'function onAnswer(ms) {',
+      '  const error = Math.abs(ms - average);',
+      '  deviation = 0.75 * deviation + 0.25 * error;',
+      '  average = 0.875 * average + 0.125 * ms;',
+      '  timeout = average + 4 * deviation;',
+      '}',
+    ]),
+    section: 'What an app can’t know in advance',
+    hints: ['What are `average` and `deviation` after an hour of equal answers?'],
+    reason: 'A measured timeout knows only the past. Give it a margin that covers harmless pauses.',
+    options: [
+      answer('false-alarm', 'It reports a failure after about 2 ms.').right(
+        'The deviation has shrunk to almost 0, so the timeout is barely above the average. The code should add a fixed margin.',
+      ),
+      answer('four-times', 'It reports a failure after about 8 ms.').wrong(
+        'The code multiplies the deviation by 4, not the average.',
+      ),
+      answer('adapts', 'It raises the timeout in time, and waits.').wrong(
+        'The timeout changes only when an answer arrives.',
+      ),
+      answer('margin', 'It waits, because the margin has grown.').wrong(
+        'Equal answers make the margin smaller, not larger.',
+      ),
+    ],
+  }),
   ask.transfer('never-learns', 'From Wi-Fi to a satellite link', {
     question:
       'On Wi-Fi, this app has learned a timeout of 100 ms. Then it moves to a link where answers take 600 ms, and every call fails from then on. Which change lets it recover?',
-    section: 'A measured timeout is still a guess',
+    section: 'What an app can’t know in advance',
     hints: ['Which lines run when a call times out?'],
     reason:
       'A timeout that learns only from successes can’t learn that it is too short. Raise it after each timeout, as TCP does.',
@@ -121,35 +177,6 @@ export const quiz = [
       ),
       answer('retry', 'Retry three times when a call times out.').wrong(
         'Each retry also gives up after 100 ms.',
-      ),
-    ],
-  }),
-  ask.transfer('adaptive-floor', 'Reviewing an adaptive timeout', {
-    question:
-      'This client reports a failure when a call times out. For an hour, every answer takes almost exactly 2 ms. Then the healthy server pauses once, for 30 ms. What happens?',
-    exhibit: exhibit.code('timeout.ts', [
-      'function onAnswer(ms) {',
-      '  const error = Math.abs(ms - average);',
-      '  deviation = 0.75 * deviation + 0.25 * error;',
-      '  average = 0.875 * average + 0.125 * ms;',
-      '  timeout = average + 4 * deviation;',
-      '}',
-    ]),
-    section: 'A measured timeout is still a guess',
-    hints: ['What are `average` and `deviation` after an hour of equal answers?'],
-    reason: 'A measured timeout knows only the past. Give it a margin that covers harmless pauses.',
-    options: [
-      answer('false-alarm', 'It reports a failure after about 2 ms.').right(
-        'The deviation has shrunk to almost 0, so the timeout is barely above the average. The code should add a fixed margin.',
-      ),
-      answer('four-times', 'It reports a failure after about 8 ms.').wrong(
-        'The code multiplies the deviation by 4, not the average.',
-      ),
-      answer('adapts', 'It raises the timeout in time, and waits.').wrong(
-        'The timeout changes only when an answer arrives.',
-      ),
-      answer('margin', 'It waits, because the margin has grown.').wrong(
-        'Equal answers make the margin smaller, not larger.',
       ),
     ],
   }),

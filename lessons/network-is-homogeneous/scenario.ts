@@ -1,6 +1,6 @@
 /** One app runs on three networks. The kitchen crashes before the fourth orders. */
 
-import { crash, ms, rule, set, type Variant } from '#/course/author';
+import { bothWays, crash, ms, rule, set, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/orders/scenarios/network-is-homogeneous';
 
@@ -41,3 +41,16 @@ export const TIMEOUT_CHANGES = {
   minimum: { minTimeoutUs: 450 * ms },
   triple: { timeoutFactor: 3 },
 };
+
+/** Each app measures one answer, and waits at least 450 ms for the second, before which Sam pauses. */
+export const pauseWithMinimum = (pauseMs: number): Variant => ({
+  ...adaptiveTimeout,
+  params: { orders: 2, ...TIMEOUT_CHANGES.minimum },
+  script: [
+    ...Object.entries({ office: 5, train: 60, ferry: 300 }).map(([app, delayMs]) => ({
+      at: 0,
+      command: rule(bothWays(app, 'kitchen'), { latency: { profile: 'constant', us: delayMs * ms } }),
+    })),
+    { at: 700 * ms, command: set('workUs', pauseMs * ms) },
+  ],
+});
