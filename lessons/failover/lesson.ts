@@ -29,7 +29,7 @@ export const quiz = [
     { knobs: busyShop },
     {
       question:
-        'The shop takes 50 orders per second, and A waits for no replica. B lags by 200 ms, and C by 400 ms. A crashes, and the most up-to-date replica takes over. How many confirmed orders are lost?',
+        'The shop takes 50 orders per second, and A waits for no replica. B lags by 200 ms, and C by 400 ms. Then A crashes, and the most up-to-date replica takes over. How many confirmed orders are lost?',
       // At the crash, the stage also counts the copies in flight as “only on A”.
       pauseBefore: { type: 'delivered', to: 'A' },
       section: 'A failover loses what wasn’t copied yet',
@@ -52,15 +52,66 @@ export const quiz = [
         variant: { knobs: { rate: 20, lag: 400 } },
         changes: ['lag', 'rate'],
         question:
-          'The shop takes 20 orders per second, and A waits for no replica. B lags by 400 ms, and C by 800 ms. A crashes, and the most up-to-date replica takes over. How many confirmed orders are lost?',
+          'The shop takes 20 orders per second, and A waits for no replica. B lags by 400 ms, and C by 800 ms. Then A crashes, and the most up-to-date replica takes over. How many confirmed orders are lost?',
         isScale: true,
-        options: [4, 8, 16, 24].map((lost) => option(`lost-${lost}`, `${lost} orders`, numbers({ lost }))),
+        options: [8, 12, 16, 24].map((lost) => option(`lost-${lost}`, `${lost} orders`, numbers({ lost }))),
         key: 'lost-8',
         because:
           'B takes over, so only its lag counts. At 20 orders per second, 0.4 s is 8 orders. Copies already on their way still reach B.',
       },
     },
   ),
+  ask.predict('wait-for-both', 'Waiting for two replicas', variants.waitsForBoth, {
+    question:
+      'There are three databases, and the primary always waits for two replicas. Database A crashes and stays down. B takes over, and C is running. What do the customers notice?',
+    pauseBefore: { type: 'crashed' },
+    section: 'Ask every replica that could have the only copy',
+    hints: ['How many replicas does B have?'],
+    reason: 'To keep accepting writes after a failure, you need more replicas than you wait for.',
+    options: [
+      option('stuck', 'New orders get no confirmation.', [
+        run.counts('lost', 0),
+        run.has(confirmationsFromB, 0),
+      ]).because(
+        'B waits for two replicas, and only C is left. The earlier orders are safe, but the shop can’t sell anything.',
+      ),
+      option('pause', 'Orders pause, and then continue.', [
+        run.counts('lost', 0),
+        run.has(confirmationsFromB),
+      ])
+        .because('B can’t confirm an order until a second replica has stored it, and A is down.')
+        .rightIf('the primary waits for one replica', { knobs: { wait: 1, lag: 100 } }),
+      option('lost', 'Some confirmed orders are gone.', numbers({ lost: { atLeast: 1 } }))
+        .because(
+          'Database A confirmed an order only when both replicas had it, so B has every confirmed order.',
+        )
+        .rightIf('the primary waits for no replica', { knobs: { wait: 0, lag: 100 } }),
+    ],
+    twin: {
+      difference: 'database A comes back as a replica after 2 s',
+      variant: variants.waitsForBothUntilRestart,
+      question:
+        'There are three databases, and the primary always waits for two replicas. Database A crashes, and B soon takes over. After 2 s, A comes back as a replica. What do the customers notice?',
+      options: [
+        option('after-failover', 'Confirmations resume once B takes over.', [
+          run.counts('lost', 0),
+          run.inOrder(confirmationsFromB, restartOfA),
+        ]),
+        option('after-restart', 'Confirmations resume once A is back.', [
+          run.counts('lost', 0),
+          run.inOrder(restartOfA, confirmationsFromB),
+        ]),
+        option('stuck', 'Confirmations never resume.', [
+          run.counts('lost', 0),
+          run.has(confirmationsFromB, 0),
+        ]),
+        option('lost', 'Some confirmed orders are gone.', numbers({ lost: { atLeast: 1 } })),
+      ],
+      key: 'after-restart',
+      because:
+        'B has every confirmed order, but it needs two replicas to confirm more. Until A is back, it has only C.',
+    },
+  }),
   ask.transfer('fallback', 'A setting for slow replicas', {
     question:
       'Your team promises that a failover loses no confirmed payment. The primary loses its link to both replicas, keeps serving clients for a minute, and then its disk fails. Which confirmed payments does the new primary lack?',
@@ -93,55 +144,30 @@ export const quiz = [
       ),
     ],
   }),
-  ask.predict('wait-for-both', 'Waiting for two replicas', variants.waitsForBoth, {
+  ask.breakingPoint('copies-stop', 'Trouble before the crash', variants.withCopiesLostFor, {
     question:
-      'There are three databases, and the primary always waits for two replicas. A crashes and stays down. B takes over, and C is running. What do the customers notice?',
-    pauseBefore: { type: 'crashed' },
-    section: 'Ask every replica that could have the only copy',
-    hints: ['How many replicas does B have?'],
-    reason: 'To keep accepting writes after a failure, you need more replicas than you wait for.',
-    options: [
-      option('stuck', 'New orders get no confirmation.', [
-        run.counts('lost', 0),
-        run.has(confirmationsFromB, 0),
-      ]).because(
-        'B waits for two replicas, and only C is left. The earlier orders are safe, but the shop can’t sell anything.',
-      ),
-      option('pause', 'Orders pause, and then continue.', [
-        run.counts('lost', 0),
-        run.has(confirmationsFromB),
-      ])
-        .because('B can’t confirm an order until a second replica has stored it, and A is down.')
-        .rightIf('the primary waits for one replica', { knobs: { wait: 1, lag: 100 } }),
-      option('lost', 'Some confirmed orders are gone.', numbers({ lost: { atLeast: 1 } }))
-        .because(
-          'Database A confirmed an order only when both replicas had it, so B has every confirmed order.',
-        )
-        .rightIf('the primary waits for no replica', { knobs: { wait: 0, lag: 100 } }),
-    ],
-    twin: {
-      difference: 'database A comes back as a replica after 2 s',
-      variant: variants.waitsForBothUntilRestart,
-      question:
-        'There are three databases, and the primary always waits for two replicas. A crashes, and B soon takes over. After 2 s, A comes back as a replica. What do the customers notice?',
-      options: [
-        option('after-failover', 'Confirmations resume once B takes over.', [
-          run.counts('lost', 0),
-          run.inOrder(confirmationsFromB, restartOfA),
-        ]),
-        option('after-restart', 'Confirmations resume once A is back.', [
-          run.counts('lost', 0),
-          run.inOrder(restartOfA, confirmationsFromB),
-        ]),
-        option('stuck', 'Confirmations never resume.', [
-          run.counts('lost', 0),
-          run.has(confirmationsFromB, 0),
-        ]),
-        option('lost', 'Some confirmed orders are gone.', numbers({ lost: { atLeast: 1 } })),
-      ],
-      key: 'after-restart',
+      'Database A confirms 50 orders per second without waiting, and sends each to B 100 ms later. Then the network starts to lose every copy that A sends. Later, A crashes, and B takes over. What is the shortest time of lost copies that costs more than 20 confirmed orders?',
+    section: 'A failover loses what wasn’t copied yet',
+    hints: ['Which orders does B already lack when the first copy gets lost?'],
+    reason:
+      'Twenty orders are 400 ms. B’s usual lag is 100 ms of that, which leaves 300 ms. The lag at the crash counts, not the usual lag.',
+    label: 'Copies are lost for',
+    unit: 'ms',
+    from: 0,
+    to: 480,
+    step: 40,
+    key: 320,
+    tolerance: 40,
+    safe: {
+      text: 'At most 20 orders are lost',
+      checks: numbers({ lost: { atMost: 20 } }),
+      because: 'B then lacks less than 400 ms of orders. At 50 orders per second, that is fewer than 20.',
+    },
+    broken: {
+      text: 'More than 20 orders are lost',
+      checks: numbers({ lost: { atLeast: 21 } }),
       because:
-        'B has every confirmed order, but it needs two replicas to confirm more. Until A is back, it has only C.',
+        'A shorter time is enough: B also lacks the orders of the last 100 ms, whose copies A never sent.',
     },
   }),
   ask.transfer('failover-log', 'Choosing a replica at night', {
@@ -174,3 +200,33 @@ export const quiz = [
     ],
   }),
 ];
+
+export const finalQuestion = ask.transfer('four-replicas', 'A failover with four replicas', {
+  question:
+    'The primary is destroyed. The failover manager will promote the longest log among the replicas that answer. What is the smallest number of answers that guarantees that no confirmed write is lost?',
+  exhibit: exhibit.config('cluster.yaml', [
+    'primary: db1',
+    'replicas: [db2, db3, db4, db5]',
+    '# Confirm a write once any two',
+    '# replicas have stored it.',
+    'wait_for: 2',
+    'wait_timeout: never',
+  ]),
+  section: 'Ask every replica that could have the only copy',
+  hints: ['How many replicas can lack a confirmed write?'],
+  reason: 'If each write waits for k replicas, a failover is safe when fewer than k replicas are silent.',
+  options: [
+    answer('one', 'Any one of the replicas').wrong(
+      'A write didn’t wait for all replicas, so the one that answers may lack it.',
+    ),
+    answer('two', 'Any two of the replicas').wrong(
+      'The two silent replicas may be exactly those that stored the last write.',
+    ),
+    answer('three', 'Any three of the replicas').right(
+      'At most two replicas lack a confirmed write, so any three include one that has it.',
+    ),
+    answer('four', 'All four of the replicas').wrong(
+      'That is safe, but you don’t need them all: no confirmed write is on only one replica.',
+    ),
+  ],
+});

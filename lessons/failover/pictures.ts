@@ -86,7 +86,9 @@ export const rejoin = picture.logs({
 
 export const waiting = picture.logs({
   ...atPromotion,
-  controls: { wait: control.choice('A waits for', { none: 'no replica', one: 'one replica' }, 'one') },
+  controls: {
+    wait: control.choice('Database A waits for', { none: 'no replica', one: 'one replica' }, 'one'),
+  },
   variant: ({ wait }) => ({
     knobs: { lag: 0, downtime: 0, wait: wait === 'one' ? 1 : 0 },
     params,

@@ -12,6 +12,7 @@ import {
   ms,
   param,
   range,
+  rule,
   second,
   slider,
   timedFault,
@@ -27,7 +28,7 @@ const base = adapt(
     name: 'failover',
     title: 'A primary and two replicas',
     summary:
-      'A shop saves 10 orders per second on database A, which confirms them at once. A sends each order to replica B after 300 ms, and to replica C after 600 ms. A crashes after 700 ms, and the shop promotes B. Messages take 80 ms.',
+      'A shop saves 10 orders per second on database A, which confirms them at once. It sends each order to replica B after 300 ms, and to replica C after 600 ms. Database A crashes after 700 ms, and the shop promotes B. Messages take 80 ms.',
     protocol: 'failover',
     scene: 'failover',
     nodes: [
@@ -65,7 +66,7 @@ const base = adapt(
         default: 'most up to date',
       }),
       slider('downtime', 'A is down for', durationOf('outage'), range(0, 4, 0.1, 's'), {
-        help: 'A crashes after 700 ms, and keeps its disk. The run ends after 4 s at the latest.',
+        help: 'Database A crashes after 700 ms, and keeps its disk. The run ends after 4 s at the latest.',
         default: 4,
       }),
       toggle('needs-both', 'Promote only if both replicas answer', param('needsAllReplicas'), {
@@ -115,3 +116,9 @@ const withSecondCrash = (node: string, atMs: number): Variant => ({
 });
 const bCrashesDuringFailover = withSecondCrash('B', 800);
 export const failoverBlocked: Variant = { ...bCrashesDuringFailover, knobs: { wait: 1, 'needs-both': true } };
+
+/** Every copy that A sends in this time before its crash is lost. */
+export const withCopiesLostFor = (durationMs: number): Variant => ({
+  knobs: { rate: 50, lag: 100 },
+  script: [{ at: (700 - durationMs) * ms, command: rule(bothWays('A', 'B', 'C'), { loss: 1 }) }],
+});
