@@ -85,6 +85,62 @@ export const quiz = [
         'Ann waits for Singapore, there and back. Only that answer has the new price, but a read returns the newest value that it finds.',
     },
   }),
+  ask.transfer('fast-and-fresh', 'Fast and fresh on two continents', {
+    question:
+      'A colleague asks you to review this proposal. Suppose that the link never fails. Does the proposal work?',
+    exhibit: exhibit.proposal('Proposal: stock levels in two regions', [
+      'Frankfurt and Sydney each keep a copy of the stock. A message between them takes 140 ms.',
+      'Both regions will answer reads and writes within 10 ms. Every read will see all writes that finished before it started, in either region.',
+      'Our link is redundant, so the CAP theorem doesn’t limit us.',
+    ]),
+    section: 'A fresh answer costs a round trip, even on a good day',
+    hints: ['A write finishes in Frankfurt. 20 ms later, a read starts in Sydney. What can Sydney know?'],
+    reason:
+      'Even without a partition, you choose between latency and consistency: the write waits, the read waits, or the read may be stale.',
+    options: [
+      answer('impossible', 'It fails, whichever database we choose.').right(
+        'A write and a later read can both finish before any message has crossed. The read can’t know of the write.',
+      ),
+      answer('no-partition', 'It works, because there are no partitions.').wrong(
+        'CAP is about partitions, but distance has its own price. The update still needs 140 ms.',
+      ),
+      answer('sync', 'It works if each write waits for both replicas.').wrong(
+        'If writes wait for both replicas, reads are fast and fresh, but each write takes at least 280 ms.',
+      ),
+      answer('timestamps', 'It works if both regions have exact clocks.').wrong(
+        'A timestamp orders the writes that a replica has. It doesn’t tell Sydney about a write that is still on its way.',
+      ),
+    ],
+  }),
+  ask.breakingPoint('lucky-read', 'Two replicas for writes, one for reads', variants.withDelayToNewYork, {
+    question:
+      'Singapore confirms Leo’s write once it and one more city have the price. Dublin is 90 ms away. Ann’s read reaches New York 40 ms after that confirmation, and uses only that replica. What is the shortest delay from Singapore to New York at which she gets the old price?',
+    section: 'A read is fresh if its quorum overlaps the write’s',
+    hints: [
+      'The new price leaves for both cities at the same moment. How long does Singapore wait before it confirms?',
+    ],
+    reason:
+      'The update has 180 + 40 = 220 ms to reach New York. Here, R + W = 1 + 2 isn’t more than 3, so Ann’s read is fresh only by luck.',
+    label: 'One-way delay to New York',
+    unit: 'ms',
+    from: 110,
+    to: 490,
+    step: 20,
+    key: 230,
+    tolerance: 20,
+    safe: {
+      text: 'Ann gets the new $12',
+      checks: numbers({ stale: 0 }),
+      because:
+        'With that delay, the price arrives in time. It travels while Singapore waits for Dublin, there and back.',
+    },
+    broken: {
+      text: 'Ann gets the old $10',
+      checks: numbers({ stale: { atLeast: 1 } }),
+      because:
+        'A shorter delay is enough: neither the write nor the read waits for the price to reach New York.',
+    },
+  }),
   ask.possibilities('five-replicas', 'Quorums with five replicas', {
     question:
       'A read must see every write that finished before it started. Reads and writes must also keep working while any one replica is down.',
@@ -112,33 +168,6 @@ export const quiz = [
       ),
       possibility('accounts', 'Does `accounts` meet both goals?').yes(
         'Four plus two is more than five, and four replicas are still up.',
-      ),
-    ],
-  }),
-  ask.transfer('fast-and-fresh', 'Fast and fresh on two continents', {
-    question:
-      'A colleague asks you to review this proposal. Suppose that the link never fails. Does the proposal work?',
-    exhibit: exhibit.proposal('Proposal: stock levels in two regions', [
-      'Frankfurt and Sydney each keep a copy of the stock. A message between them takes 140 ms.',
-      'Both regions will answer reads and writes within 10 ms. Every read will see all writes that finished before it started, in either region.',
-      'Our link is redundant, so the CAP theorem doesn’t limit us.',
-    ]),
-    section: 'A fresh answer costs a round trip, even on a good day',
-    hints: ['A write finishes in Frankfurt. 20 ms later, a read starts in Sydney. What can Sydney know?'],
-    reason:
-      'Even without a partition, you choose between latency and consistency: the write waits, the read waits, or the read may be stale.',
-    options: [
-      answer('impossible', 'It fails, whichever database we choose.').right(
-        'A write and a later read can both finish before any message has crossed. The read can’t know of the write.',
-      ),
-      answer('no-partition', 'It works, because there are no partitions.').wrong(
-        'CAP is about partitions, but distance has its own price. The update still needs 140 ms.',
-      ),
-      answer('sync', 'It works if each write waits for both replicas.').wrong(
-        'If writes wait for both replicas, reads are fast and fresh, but each write takes at least 280 ms.',
-      ),
-      answer('timestamps', 'It works if both regions have exact clocks.').wrong(
-        'A timestamp orders the writes that a replica has. It doesn’t tell Sydney about a write that is still on its way.',
       ),
     ],
   }),

@@ -76,7 +76,7 @@ export default definePuzzles(
     title: 'Keep Leo waiting',
     situation:
       'Three cities keep copies of a pizza’s price. Leo raises it to $12 in Singapore. Once it is saved, Ann and Bob read the copies in their own cities.',
-    rules: 'Make Leo’s write succeed, after more than 500 ms.',
+    rules: 'Make Leo wait more than 500 ms for “saved”. His change must still succeed.',
     concept: 'Consistency costs latency',
     hints: ['Singapore has the new price at once. What does it wait for, before it answers?'],
     scenario: adapt(scenario, {

@@ -16,3 +16,8 @@ export const withQuorumsAndSlowLink = (writeQuorum: number, readQuorum: number):
 export const writeOneReadOne = withQuorums(1, 1);
 export const writeAll = withQuorums(3, 1);
 export const writeTwoReadTwo = withQuorums(2, 2);
+
+/** A write waits for two replicas, and a read for one. */
+export const withDelayToNewYork = (link: number): Variant => ({
+  knobs: { ...withQuorums(2, 1).knobs, link },
+});
