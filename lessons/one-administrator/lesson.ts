@@ -102,7 +102,7 @@ export const quiz = [
     label: 'Phone’s new delay',
     unit: 's',
     from: 2,
-    to: 5.4,
+    to: 5.2,
     step: 0.2,
     key: 4.8,
     tolerance: 0.2,
