@@ -1,4 +1,4 @@
-import { answer, ask, claim, exhibit, option, possibility, run } from '#/course/author';
+import { answer, ask, claim, exhibit, option, run } from '#/course/author';
 import * as variants from './scenario';
 
 export const claims = [
@@ -15,20 +15,6 @@ export const claims = [
 const bothWritesSucceed = [run.endsWith('alice-writes', 'ok'), run.endsWith('bob-writes', 'ok')];
 
 export const quiz = [
-  ask.linearizationPoints('place-points', 'A moment for each operation', {
-    question:
-      'The value starts at 0. Could a single copy give these answers? Put the operations in order, or say that no order works.',
-    section: 'One moment inside each operation must explain every answer',
-    hints: [
-      'Start with bars that don’t overlap. Their order is fixed.',
-      'A read comes after the write whose value it returns, and before the next write.',
-      'Put Carol’s read before the second write, and Bob’s read after it.',
-    ],
-    subject: variants.linearizableHistory,
-    expects: 'points',
-    reason:
-      'A bar shows when an operation can take effect. An operation that starts first can still come last.',
-  }),
   ask.predict('early-read', 'An operation that starts first', variants.earlyRead, {
     question:
       'Bob starts a read at 0 ms, and B passes it on to A. Alice starts to write 1 at 10 ms. A message takes 80 ms between A and B, and 20 ms elsewhere. What does Bob get?',
@@ -81,6 +67,47 @@ export const quiz = [
         'Alice’s write reaches A at 30 ms, and Bob’s at 100 ms. His started first, but takes effect last.',
     },
   }),
+  ask.linearizationPoints('place-points', 'A moment for each operation', {
+    question:
+      'The value starts at 0. Could a single copy give these answers? Put the operations in order, or say that no order works.',
+    section: 'One moment inside each operation must explain every answer',
+    hints: [
+      'Start with bars that don’t overlap. Their order is fixed.',
+      'A read comes after the write whose value it returns, and before the next write.',
+      'Put Carol’s read before the second write, and Bob’s read after it.',
+    ],
+    subject: variants.linearizableHistory,
+    expects: 'points',
+    reason:
+      'A bar shows when an operation can take effect. An operation that starts first can still come last.',
+  }),
+  ask.breakingPoint('old-value-from', 'An old value, read later and later', variants.withReadAt, {
+    question:
+      'Alice starts to write 1 at 85 ms. A message between her and server A takes 20 ms each way. The update to B is so slow that Bob always reads 0 from B’s copy. What is the earliest start at which his read breaks linearizability?',
+    section: 'One moment inside each operation must explain every answer',
+    hints: ['Draw Alice’s write as a bar. Until when could a single lamp still be off?'],
+    reason:
+      'Alice hears “done” at 85 + 20 + 20 = 125 ms. Only a read that starts after that must see her write.',
+    label: 'Bob’s read starts at',
+    unit: 'ms',
+    from: 0,
+    to: 150,
+    step: 10,
+    key: 130,
+    tolerance: 10,
+    safe: {
+      text: 'Bob’s 0 is allowed',
+      checks: [run.returns('bob-reads', 0), run.satisfies('linearizable')],
+      because:
+        'That read starts before Alice hears “done”, so it may come first. It doesn’t matter when A saves the 1.',
+    },
+    broken: {
+      text: 'Bob’s 0 is a stale read',
+      checks: [run.returns('bob-reads', 0), run.violates('linearizable')],
+      because:
+        'An earlier read is stale too: the write ends when Alice hears “done”, not when B gets the update.',
+    },
+  }),
   ask.linearizationPoints('two-writers', 'Two writers, two readers', {
     question:
       'The value starts at 0, and two writes overlap. Could a single copy give these answers? Put the operations in order, or say that no order works.',
@@ -93,6 +120,38 @@ export const quiz = [
     expects: 'none',
     reason:
       'Either of two overlapping writes may win. But once both have ended, all reads must agree on the winner.',
+  }),
+  ask.transfer('test-log', 'Reading a consistency test', {
+    question:
+      'A test ran against one key, which was `off` at first. All times come from one clock, and there were no other writes. Which is the first read that proves that the store isn’t linearizable?',
+    exhibit: exhibit.log('history.log', [
+      'start  end  operation',
+      '   10   90  write on',
+      '   20   30  read 1: off',
+      '   35   50  read 2: on',
+      '   40   60  read 3: off',
+      '   65   75  read 4: off',
+      '   95   99  read 5: off',
+    ]),
+    section: 'Once a read sees a write, no later read sees an older value',
+    hints: ['By when must the write have taken effect? Which reads start after that?'],
+    reason:
+      'Once a read has returned the new value, every read that starts later must return it or a newer one, even while the write is still running.',
+    isScale: true,
+    options: [
+      answer('two', 'Read 2').wrong(
+        'Read 2 is allowed: the write has started, so it may already have taken effect.',
+      ),
+      answer('three', 'Read 3').wrong(
+        'Read 3 overlaps read 2. Its moment can be at 41, the write’s at 43, and that of read 2 at 45.',
+      ),
+      answer('four', 'Read 4').right(
+        'Read 2 shows that the write took effect by 50. Read 4 starts at 65, and returns the old value.',
+      ),
+      answer('five', 'Read 5').wrong(
+        'Read 5 is stale, but an earlier read is already impossible on a single copy.',
+      ),
+    ],
   }),
   ask.transfer('cache-delete', 'A cache in front of a database', {
     question:
@@ -131,68 +190,34 @@ export const quiz = [
       ),
     ],
   }),
-  ask.transfer('test-log', 'Reading a consistency test', {
-    question:
-      'A test ran against one key, which was `off` at first. All times come from one clock, and there were no other writes. Which is the first read that proves that the store isn’t linearizable?',
-    exhibit: exhibit.log('history.log', [
-      'start  end  operation',
-      '   10   90  write on',
-      '   20   30  read 1: off',
-      '   35   50  read 2: on',
-      '   40   60  read 3: off',
-      '   65   75  read 4: off',
-      '   95   99  read 5: off',
-    ]),
-    section: 'Once a read sees a write, no later read sees an older value',
-    hints: ['By when must the write have taken effect? Which reads start after that?'],
-    reason:
-      'Once a read has returned the new value, every read that starts later must return it or a newer one, even while the write is still running.',
-    isScale: true,
-    options: [
-      answer('two', 'Read 2').wrong(
-        'Read 2 is allowed: the write has started, so it may already have taken effect.',
-      ),
-      answer('three', 'Read 3').wrong(
-        'Read 3 overlaps read 2. Its moment can be at 41, the write’s at 43, and that of read 2 at 45.',
-      ),
-      answer('four', 'Read 4').right(
-        'Read 2 shows that the write took effect by 50. Read 4 starts at 65, and returns the old value.',
-      ),
-      answer('five', 'Read 5').wrong(
-        'Read 5 is stale, but an earlier read is already impossible on a single copy.',
-      ),
-    ],
-  }),
-  ask.possibilities('which-are-stale', 'Finding stale reads', {
-    replaces: ['stale-reads'],
-    question: 'Three clients share one value. All times in this log come from one clock.',
-    exhibit: exhibit.log('history.log', [
-      'start  end  operation',
-      '    0   12  Alice writes 1',
-      '   16   26  Bob reads 1',
-      '   20   40  Alice writes 2',
-      '   34   48  Carol reads 1',
-      '   52   64  Alice writes 3',
-      '   60   74  Carol reads 2',
-      '   70   82  Bob reads 1',
-    ]),
-    section: 'One moment inside each operation must explain every answer',
-    hints: [
-      'For each read, find the write whose value it returned. Which writes came later?',
-      'A newer write counts only if it ended before the read started.',
-      'The write of 2 ends at 40, and the write of 3 ends at 64. Which reads start later and return something older?',
-    ],
-    reason: 'A read that overlaps a write may miss it. A read that starts after the write has ended may not.',
-    items: [
-      possibility('carol-first', 'Is Carol’s read of 1 stale?').no(
-        'It started at 34, while the write of 2 was still running. So it may return 1.',
-      ),
-      possibility('carol-second', 'Is Carol’s read of 2 stale?').no(
-        'It started at 60, before the write of 3 ended at 64. So it may return 2.',
-      ),
-      possibility('bob-second', 'Is Bob’s last read stale?').yes(
-        'It started at 70, after the writes of 2 and 3 had ended, and still returned 1.',
-      ),
-    ],
-  }),
 ];
+
+export const finalQuestion = ask.transfer('price-after-timeout', 'A price after a timeout', {
+  question:
+    'A shop’s database promises linearizability. These are all the operations on one price, timed with one clock. Which is the first read that breaks the promise?',
+  exhibit: exhibit.log('price.log', [
+    'start  end  operation',
+    '    0   10  set $5: ok',
+    '   20   70  set $7: timeout',
+    '   80   90  read 1: $5',
+    '  100  110  read 2: $7',
+    '  120  130  read 3: $5',
+  ]),
+  section: 'Once a read sees a write, no later read sees an older value',
+  hints: ['When may a write take effect if it got no answer? How many times?'],
+  reason:
+    'A write that timed out may take effect at any later moment, but only once. After a read has seen it, later reads must see it too.',
+  isScale: true,
+  options: [
+    answer('none', 'None of them').wrong(
+      'Each read is allowed alone. But one moment for the write of $7 must explain all three.',
+    ),
+    answer('one', 'Read 1').wrong(
+      'The write of $7 was never confirmed, so it needn’t have taken effect by then.',
+    ),
+    answer('two', 'Read 2').wrong(
+      'A timeout doesn’t cancel a write. It may take effect after the client has stopped waiting.',
+    ),
+    answer('three', 'Read 3').right('Read 2 shows that the price was $7 by 110, and nothing set it back.'),
+  ],
+});

@@ -105,7 +105,7 @@ export const askingA = picture.timeline({
     facts.status === 'ok'
       ? ['Linearizable, but slower.', `Bob reads 1, and waits ${getWaitMs(facts)} ms for it.`]
       : ['Fast, but not linearizable.', `Bob reads 0, and waits ${getWaitMs(facts)} ms for it.`],
-  caption: 'A’s update to B isn’t drawn.',
+  caption: 'The update from A to B isn’t drawn.',
   checks: [
     { at: { asksA: true }, expect: [run.hasStatus('ok'), run.returns('bob-reads', 1)] },
     { at: { asksA: false }, expect: [run.violates('linearizable'), run.returns('bob-reads', 0)] },

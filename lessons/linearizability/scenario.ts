@@ -37,3 +37,12 @@ export const nonLinearizableHistory = registerHistory(0, [
   ['Carol', 'read', 1, 56, 88],
   ['Alice', 'read', 2, 66, 100],
 ]);
+
+/** Alice hears “done” at 125 ms, and the update reaches B only after every read. */
+export const withReadAt = (startMs: number): Variant => ({
+  knobs: { latency: 200, 'bob-start': startMs },
+  workload: [
+    { id: 'alice-writes', at: 85 * ms, node: 'alice', op: { f: 'write', value: 1 } },
+    { id: 'bob-reads', at: 0, node: 'bob', op: { f: 'read' } },
+  ],
+});
