@@ -3,6 +3,9 @@ import * as variants from './scenario';
 
 export const claims = [];
 
+const expectWinner = (name: 'Ann' | 'Ben') =>
+  ['Oslo', 'Lisbon'].map((city) => variants.expectShownFirst(city, name));
+
 export const quiz = [
   ask.predict('no-sequencer-in-reach', 'A city without the sequencer', variants.lisbonSequencerCutOff, {
     question:
@@ -45,6 +48,60 @@ export const quiz = [
       key: 'only-ann',
       because:
         'Lisbon shows the order as far as it knows it. Ben pressed there, but his number never arrives.',
+    },
+  }),
+  ask.transfer('sequence-gap', 'A gap in the sequence numbers', {
+    question:
+      'A sequencer gives all changes sequence numbers. This replica has applied changes 1 to 40, and 41 is delayed. What should it do with 42, so that all replicas go through the same states?',
+    exhibit: exhibit.log('replica.log', [
+      'applied  39: set limit = 100',
+      'applied  40: set owner = "kim"',
+      'received 42: set limit = 500',
+      'waiting reads: 3',
+    ]),
+    section: 'A replica may be late, but it must keep the order',
+    hints: ['You don’t know what 41 changes. Which states will the other replicas show?'],
+    reason: 'With sequential consistency, a replica may be late, but it must keep the order.',
+    options: [
+      answer('hold', 'Keep it, and apply it only after 41.').right(
+        'The replica shows an older state for a while, which is allowed. It then goes through the same states as the others.',
+      ),
+      answer('arrival', 'Apply it now, and 41 when it arrives.').wrong(
+        'Applying 41 after 42 is unsafe: if 41 also sets the limit, this replica ends with a different limit than the others.',
+      ),
+      answer('skip', 'Apply it now, and ignore 41 as outdated.').wrong(
+        'Ignoring 41 is unsafe: it may set another field, and this replica would miss that change forever.',
+      ),
+      answer('redo', 'Apply it now, and again after 41.').wrong(
+        'Applying 42 twice gives the right final state. But until then, readers can see 42 without 41, a state that the sequencer never had.',
+      ),
+    ],
+  }),
+  ask.breakingPoint('head-start', 'A head start far from the sequencer', variants.withLisbonDelay, {
+    question:
+      'Lisbon is the sequencer. Ann presses in Oslo, and Ben 95 ms later in Lisbon. Oslo shows Ann’s buzz only when its number has come back. What is the smallest one-way delay at which Ann loses?',
+    section: 'One counter gives one order',
+    hints: ['Where is the order decided, and at which moment?'],
+    reason:
+      'The order is fixed when a buzz reaches the sequencer. Ann’s buzz has 95 ms to get there. The way back only delays her screen.',
+    label: 'One-way delay',
+    unit: 'ms',
+    from: 10,
+    to: 200,
+    step: 10,
+    key: 100,
+    tolerance: 10,
+    safe: {
+      text: 'Ann wins on both screens',
+      checks: expectWinner('Ann'),
+      because:
+        'With that delay, Ann has number 1 before Ben presses. The number needn’t be back in Oslo by then.',
+    },
+    broken: {
+      text: 'Ben wins on both screens',
+      checks: expectWinner('Ben'),
+      because:
+        'A shorter delay is enough: Ben is at the sequencer, so his buzz gets its number without any delay.',
     },
   }),
   ask.possibilities('late-reads', 'Which reads are allowed', {
@@ -94,33 +151,6 @@ export const quiz = [
       ),
       possibility('gap', 'Can a page show a comment, but lack one that was saved before it?').no(
         'A gap can’t occur, because a replica applies changes in order. If it has the later comment, it has the earlier one.',
-      ),
-    ],
-  }),
-  ask.transfer('sequence-gap', 'A gap in the sequence numbers', {
-    question:
-      'A sequencer gives all changes sequence numbers. This replica has applied changes 1 to 40, and 41 is delayed. What should it do with 42, so that all replicas go through the same states?',
-    exhibit: exhibit.log('replica.log', [
-      'applied  39: set limit = 100',
-      'applied  40: set owner = "kim"',
-      'received 42: set limit = 500',
-      'waiting reads: 3',
-    ]),
-    section: 'A replica may be late, but it must keep the order',
-    hints: ['You don’t know what 41 changes. Which states will the other replicas show?'],
-    reason: 'With sequential consistency, a replica may be late, but it must keep the order.',
-    options: [
-      answer('hold', 'Keep it, and apply it only after 41.').right(
-        'The replica shows an older state for a while, which is allowed. It then goes through the same states as the others.',
-      ),
-      answer('arrival', 'Apply it now, and 41 when it arrives.').wrong(
-        'Applying 41 after 42 is unsafe: if 41 also sets the limit, this replica ends with a different limit than the others.',
-      ),
-      answer('skip', 'Apply it now, and ignore 41 as outdated.').wrong(
-        'Ignoring 41 is unsafe: it may set another field, and this replica would miss that change forever.',
-      ),
-      answer('redo', 'Apply it now, and again after 41.').wrong(
-        'Applying 42 twice gives the right final state. But until then, readers can see 42 without 41, a state that the sequencer never had.',
       ),
     ],
   }),

@@ -37,3 +37,7 @@ export const secondNumberLost: Variant = {
   ...osloSequencer,
   script: [{ at: 45 * ms, command: cut([{ from: 'Oslo', to: 'Lisbon' }]) }],
 };
+
+export const withLisbonDelay = (latency: number): Variant => ({
+  knobs: { ...lisbonSequencer.knobs, gap: 95, latency },
+});
