@@ -62,6 +62,56 @@ export const quiz = [
       },
     },
   ),
+  ask.breakingPoint('ordered-links', 'Connections that keep their order', variants.withSlowQuestion, {
+    question:
+      'Each link keeps its order, and phones show messages on arrival. Messages to and from Bob take 1 s. He answers Ann’s question after 1.4 s. Cem deletes the table 1 s after “Yes.”, unless he has the question. What is the smallest Ann-to-Cem delay at which he deletes it?',
+    section: 'An answer can overtake its question',
+    hints: ['Two paths lead from Ann’s question to Cem’s decision. How long is the path through Bob?'],
+    reason:
+      'The path through Bob takes 1 + 1.4 + 1 s, and Cem waits 1 s more: 4.4 s. Ordered links don’t help, because the paths share no link.',
+    label: 'Ann-to-Cem delay',
+    unit: 's',
+    from: 1,
+    to: 5.8,
+    step: 0.4,
+    key: 4.6,
+    tolerance: 0.4,
+    safe: {
+      text: 'Cem keeps the table',
+      checks: [run.counts('acted', 0)],
+      because:
+        'With that delay, Cem has the question before he acts. Bob can answer only after the question has reached him.',
+    },
+    broken: {
+      text: 'Cem deletes the table',
+      checks: [run.counts('acted', 1)],
+      because:
+        'A shorter delay is enough: Bob’s answer takes another link, so it doesn’t wait for the question.',
+    },
+  }),
+  ask.possibilities('showable-posts', 'Which posts must wait', {
+    question:
+      'The feed is causally consistent: a post waits for everything that its author had seen or written before. Your server has received posts 2, 3, 4 and 5, but not post 1.',
+    exhibit: exhibit.log('posts.log', [
+      'post  author  had seen from others',
+      '1     Mia     nothing',
+      '2     Raj     post 1',
+      '3     Eva     nothing',
+      '4     Mia     post 3',
+      '5     Tom     post 3',
+    ]),
+    section: 'Two messages that cross',
+    hints: ['For each post, follow what its author had seen or written. Do you reach post 1?'],
+    reason: 'A post waits for what its author had seen or written, not for every earlier post.',
+    items: [
+      possibility('five', 'Can your server show post 5 now?').yes(
+        'Tom had seen only post 3, which is there and depends on nothing.',
+      ),
+      possibility('four', 'Can your server show post 4 now?').no(
+        'Post 3 is there, but Mia had written post 1 before. Her own earlier post is a cause too.',
+      ),
+    ],
+  }),
   ask.transfer('two-topics', 'A refund before its payment', {
     question:
       'Services send messages through two channels, A and B. Each channel keeps its own messages in order, but can be delayed for any time. Which change makes sure that Ledger applies a payment before its refund?',
@@ -89,29 +139,6 @@ export const quiz = [
       ),
       answer('priority', 'If both are waiting, Ledger reads the payment first.').wrong(
         'A payment that is still on its way isn’t waiting at Ledger. The refund would be applied first.',
-      ),
-    ],
-  }),
-  ask.possibilities('showable-posts', 'Which posts must wait', {
-    question:
-      'The feed is causally consistent: a post waits for everything that its author had seen or written before. Your server has received posts 2, 3, 4 and 5, but not post 1.',
-    exhibit: exhibit.log('posts.log', [
-      'post  author  had seen from others',
-      '1     Mia     nothing',
-      '2     Raj     post 1',
-      '3     Eva     nothing',
-      '4     Mia     post 3',
-      '5     Tom     post 3',
-    ]),
-    section: 'Concurrent messages don’t wait',
-    hints: ['For each post, follow what its author had seen or written. Do you reach post 1?'],
-    reason: 'A post waits for what its author had seen or written, not for every earlier post.',
-    items: [
-      possibility('five', 'Can your server show post 5 now?').yes(
-        'Tom had seen only post 3, which is there and depends on nothing.',
-      ),
-      possibility('four', 'Can your server show post 4 now?').no(
-        'Post 3 is there, but Mia had written post 1 before. Her own earlier post is a cause too.',
       ),
     ],
   }),

@@ -53,8 +53,8 @@ export default definePuzzles(
     id: 'delete-the-table',
     title: 'Make Cem delete the table',
     situation:
-      'Cem finds an old database table, and asks the team chat: “Delete it?” Ann sees the table too, and asks: “Still used?” Bob answers her: “Yes.”',
-    rules: 'Cem trusts his chat. Make him delete the table.',
+      'In a group chat, Cem asks about a database table: “Delete it?” Ann asks: “Still used?” Bob answers Ann: “Yes.” Each message travels separately to each phone.',
+    rules: 'Make Cem think that Bob agrees to delete the table.',
     concept: 'An answer before its question',
     hints: ['Read Cem’s chat, and leave out one message. Which one changes the meaning?'],
     scenario: { ...chat, stop: { atUs: 9 * second } },

@@ -38,3 +38,7 @@ export const postDelivery = (text: string, to = 'Cem') =>
 
 export const questionFirst = run.inOrder(screenUpdate(QUESTION), screenUpdate(ANSWER));
 export const answerFirst = run.inOrder(screenUpdate(ANSWER), screenUpdate(QUESTION));
+
+export const withSlowQuestion = (delayS: number): Variant => ({
+  knobs: { 'ann-to-cem': delayS, reply: 1.4 },
+});
