@@ -26,3 +26,12 @@ export const neverSynced: Variant = { ...listsCross, script: [{ at: 500 * ms, co
 export const teaAfterSync = addOnline(['sam', 'ham', 1000], ['kim', 'tea', 2000]);
 export const teaFirst = addOnline(['kim', 'tea', 800], ['sam', 'ham', 1000]);
 export const secondListsCross = addOnline(['kim', 'tea', 1000], ['kim', 'oil', 2000], ['sam', 'pizza', 2200]);
+
+/** The outage starts at 0.5 s. Kim's phone sends the cheese at 1.2 s, 3.2 s, 5.2 s and so on. */
+export const withOutageUntil = (endS: number): Variant => ({
+  knobs: { offline: endS - 0.5, retry: 2, sam: 5 },
+  workload: [
+    { id: 'kim-adds', at: 1200 * ms, node: 'kim', op: add('cheese') },
+    { id: 'sam-adds', at: 5000 * ms, node: 'sam', op: add('ham') },
+  ],
+});
