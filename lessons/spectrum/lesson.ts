@@ -106,6 +106,32 @@ export const quiz = [
       ),
     ],
   }),
+  ask.transfer('empty-note', 'A note that is still empty', {
+    question:
+      'A shared note starts empty, and each write replaces its text. Each operation ends before the next starts. What is the strongest model that allows this history?',
+    exhibit: exhibit.log('All operations, in real order', [
+      'Ann writes "Pizza?"',
+      'Bob reads  "Pizza?"',
+      'Cem reads  ""',
+    ]),
+    section: 'A stronger model forbids more',
+    isScale: true,
+    hints: ['Is there one order that explains all answers, if times don’t matter?'],
+    reason:
+      'This stale read breaks only linearizability. If Ann had missed her own write, it would break the weaker models too.',
+    options: [
+      answer('linearizable', 'Linearizability').wrong(
+        'Linearizability forbids the empty note, because Ann’s write had ended before Cem looked.',
+      ),
+      answer('sequential', 'Sequential consistency').right(
+        'One order fits: Cem reads, Ann writes, Bob reads.',
+      ),
+      answer('causal', 'Causal consistency').wrong(
+        'Causal consistency allows this history, but so does a stronger model.',
+      ),
+      answer('none', 'None of these').wrong('Cem’s read is stale, but not every model forbids that.'),
+    ],
+  }),
   ask.transfer('offline-comments', 'A model for comments in two regions', {
     question:
       'Users always stay with the server in their own region. Which model meets all three requirements?',
@@ -133,30 +159,33 @@ export const quiz = [
       ),
     ],
   }),
-  ask.transfer('empty-note', 'A note that is still empty', {
+  ask.breakingPoint('far-from-sequencer', 'A reader far from the sequencer', variants.withSequencerDelay, {
     question:
-      'A shared note starts empty, and each write replaces its text. Each operation ends before the next starts. What is the strongest model that allows this history?',
-    exhibit: exhibit.log('All operations, in real order', [
-      'Ann writes "Pizza?"',
-      'Bob reads  "Pizza?"',
-      'Cem reads  ""',
-    ]),
-    section: 'A stronger model forbids more',
-    isScale: true,
-    hints: ['Is there one order that explains all answers, if times don’t matter?'],
+      'The chat is sequentially consistent: Bob’s server numbers each message, and sends it on. Ann writes “Pizza?” at 15 ms, and her server is 30 ms from both others. Cem reads his server’s copy at 80 ms. What is the smallest Bob-to-Cem delay at which his read is stale?',
+    section: 'Agreeing on one order means waiting',
+    hints: ['Which way does “Pizza?” take to Cem’s server? Does his read wait for it?'],
     reason:
-      'This stale read breaks only linearizability. If Ann had missed her own write, it would break the weaker models too.',
-    options: [
-      answer('linearizable', 'Linearizability').wrong(
-        'Linearizability forbids the empty note, because Ann’s write had ended before Cem looked.',
-      ),
-      answer('sequential', 'Sequential consistency').right(
-        'One order fits: Cem reads, Ann writes, Bob reads.',
-      ),
-      answer('causal', 'Causal consistency').wrong(
-        'Causal consistency allows this history, but so does a stronger model.',
-      ),
-      answer('none', 'None of these').wrong('Cem’s read is stale, but not every model forbids that.'),
-    ],
+      '“Pizza?” gets its number at 45 ms, which leaves 35 ms to reach Cem. This model makes writes wait, but lets a read be stale.',
+    label: 'Bob-to-Cem delay',
+    unit: 'ms',
+    from: 10,
+    to: 200,
+    step: 10,
+    key: 40,
+    tolerance: 10,
+    safe: {
+      text: 'Cem reads “Pizza?”',
+      checks: [run.returns('cem-looks', 'Pizza?')],
+      because: 'With that delay, the numbered message reaches Cem’s server before he reads.',
+    },
+    broken: {
+      text: 'Cem reads an empty chat',
+      checks: [
+        run.returns('cem-looks', null),
+        run.inOrder(annIsAnswered, { type: 'invoked', op: 'cem-looks' }),
+      ],
+      because:
+        'A shorter delay is enough: “Pizza?” must first travel to Bob’s server, and Cem’s read doesn’t wait.',
+    },
   }),
 ];

@@ -68,3 +68,12 @@ export const sequencerCutOff: Variant = {
   ...sequentialFast,
   script: [{ at: 0, command: cut(bothWays('Bob', 'Ann', 'Cem')) }],
 };
+
+/** Ann's write ends at 75 ms, before Cem reads. */
+export const withSequencerDelay = (delayMs: number): Variant => ({
+  knobs: { consistency: 'first is sequencer', 'bob-to-cem': delayMs, 'cem-looks': 80 },
+  workload: [
+    { id: 'ann-writes', at: 15 * ms, node: 'Ann', op: { f: 'append', value: 'Pizza?' } },
+    { id: 'cem-looks', at: 80 * ms, node: 'Cem', op: { f: 'get' } },
+  ],
+});
