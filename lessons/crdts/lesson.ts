@@ -75,6 +75,27 @@ export const quiz = [
       ),
     ],
   }),
+  ask.predict('two-tags', 'One item that was added twice', variants.withHamDeletedAt(4000), {
+    question:
+      'The phones use an OR-set, and both lists say cheese. Offline, Kim and Sam each add ham. The phones sync, and then Kim deletes ham, once. What do the lists say in the end?',
+    pauseBefore: { type: 'invoked', node: 'kim', nth: 2 },
+    section: 'A deletion needs a record of what it deleted',
+    hints: ['Which tags for ham does Kim’s phone know when she deletes it?'],
+    reason: 'A deletion removes every addition of the item that it has seen, no matter who made it.',
+    options: [
+      option('cheese', 'Both say only cheese', expectBothLists('cheese')).because(
+        'After the sync, Kim’s phone knows both tags of the ham, and her deletion names both.',
+      ),
+      option('both', 'Both say cheese and ham', expectBothLists('cheese', 'ham'))
+        .because(
+          'Sam’s ham has its own tag. But Kim’s phone has seen that tag, so her deletion names it too.',
+        )
+        .rightIf('Kim deletes the ham before the sync', variants.withHamDeletedAt(2000)),
+      option('apart', 'Only Sam’s list still has ham', run.hasFacts({ items: null }))
+        .because('Kim’s tombstones reach Sam’s phone, and remove both tags there too.')
+        .neverRight('Phones that keep syncing an OR-set end with equal lists.'),
+    ],
+  }),
   ask.possibilities('offline-planner', 'Which rules survive offline edits?', {
     replaces: ['offline-guarantees'],
     question: 'Your team reviews which rules this design can guarantee.',

@@ -59,3 +59,13 @@ export const editsInTurn = [
 export const cheeseAgain: Variant = {
   workload: [createEdit(500, 'kim', 'remove', 'cheese'), createEdit(1600, 'sam', 'add', 'cheese')],
 };
+
+/** Both add ham while they are offline, from 0.5 s to 2.5 s. */
+export const withHamDeletedAt = (atMs: number): Variant => ({
+  knobs: orSet,
+  workload: [
+    createEdit(800, 'kim', 'add', 'ham'),
+    createEdit(1200, 'sam', 'add', 'ham'),
+    createEdit(atMs, 'kim', 'remove', 'ham'),
+  ],
+});
