@@ -27,40 +27,10 @@ const expectLost = (count: number) => run.counts('discarded', count);
 const twoRounds = (a: number, b: number) => variants.withRounds(variants.withClocks(a, b), [150, 60]);
 
 export const quiz = [
-  ask.breakingPoint(
-    'slow-enough',
-    'One fast clock, one slow',
-    (slowMs) => variants.withGap(variants.withClocks(70, -slowMs), 170),
-    {
-      question:
-        'Replica A’s clock is 70 ms fast. Ann writes “on” at A, and 170 ms later “off” at B. The later timestamp wins. How slow must B’s clock be for “off” to be lost?',
-      section: 'What counts is how far apart the clocks are',
-      hints: ['How far apart must the two clocks be? How much of that does A’s clock already supply?'],
-      reason:
-        '“Off” is lost once the skew is more than the 170 ms between the writes. A’s clock supplies 70 ms, so B’s needs just over 100 ms.',
-      label: 'B’s clock is slow by',
-      unit: 'ms',
-      from: 0,
-      to: 300,
-      step: 20,
-      key: 120,
-      tolerance: 20,
-      safe: {
-        text: 'The lamp ends up off',
-        checks: expectLamps('off'),
-        because: 'Then the clocks are less than 170 ms apart, so “off” still has the later timestamp.',
-      },
-      broken: {
-        text: '“Off” is thrown away',
-        checks: expectLamps('on'),
-        because: 'Less is enough, because the errors of a fast clock and a slow clock add up.',
-      },
-    },
-  ),
   ask.predict('two-wrong-clocks', 'Two wrong clocks', twoRounds(300, 200), {
     replaces: ['fast-clocks'],
     question:
-      'A’s clock is 300 ms fast, and B’s 200 ms fast. Twice, Ann writes “on” at A and then “off” at B: first 150 ms apart, then 60 ms apart. The later timestamp wins. Which “off” is lost?',
+      'Replica A’s clock is 300 ms fast, and B’s 200 ms fast. Twice, Ann writes “on” at A and then “off” at B: first 150 ms apart, then 60 ms apart. The later timestamp wins. Which “off” is lost?',
     section: 'What counts is how far apart the clocks are',
     hints: ['How far apart are the two clocks? Compare that with the time between “on” and “off”.'],
     reason: 'A write at the slower clock is lost if the skew is larger than the time between the writes.',
@@ -90,7 +60,7 @@ export const quiz = [
       variant: variants.withRounds(variants.withClocks(-200, -300), [180, 80, 60]),
       changes: ['a-clock', 'b-clock', 'workload'],
       question:
-        'A’s clock is 200 ms slow, and B’s 300 ms slow. Three times, Ann writes “on” at A and then “off” at B: 180, 80 and 60 ms apart. The later timestamp wins. How often is “off” lost?',
+        'Replica A’s clock is 200 ms slow, and B’s 300 ms slow. Three times, Ann writes “on” at A and then “off” at B: 180, 80 and 60 ms apart. The later timestamp wins. How often is “off” lost?',
       isScale: true,
       options: [
         option('never', 'Never', expectLost(0)),
@@ -101,35 +71,6 @@ export const quiz = [
       key: 'twice',
       because: 'B’s clock is 100 ms slower than A’s. Only the wait of 180 ms is longer than that.',
     },
-  }),
-  ask.transfer('fast-node', 'Writes after a fast clock', {
-    question:
-      'The store keeps the write with the latest timestamp. Each server stamps writes with its own clock. A’s clock is 30 s fast, B’s is right, and C’s is 10 s slow. Which status do all replicas have in the end?',
-    exhibit: exhibit.log('Writes to one row, with their real times', [
-      '12:00:00 via A  status=paid       ok',
-      '12:00:10 via B  status=packed     ok',
-      '12:00:25 via B  status=shipped    ok',
-      '12:00:38 via C  status=delivered  ok',
-    ]),
-    section: 'What counts is how far apart the clocks are',
-    hints: ['Work out the timestamp that each write gets.'],
-    reason:
-      'A write with a timestamp from the future beats other servers’ writes until their clocks catch up. Those writes get “ok”, but are lost.',
-    isScale: true,
-    options: [
-      answer('paid', '`paid`').right(
-        'Its timestamp is 12:00:30, the latest of the four. Three acknowledged writes are lost.',
-      ),
-      answer('packed', '`packed`').wrong(
-        'B stamps `packed` with 12:00:10. Another write gets a later timestamp.',
-      ),
-      answer('shipped', '`shipped`').wrong(
-        '`shipped` is the last write with a correct timestamp, but the store can’t know which clock is right.',
-      ),
-      answer('delivered', '`delivered`').wrong(
-        '`delivered` is the last write, but C stamps it 12:00:28. Work out the other timestamps in the same way.',
-      ),
-    ],
   }),
   ask.possibilities('negative-durations', 'Choosing the right clock', {
     replaces: ['trusted-durations'],
@@ -158,6 +99,65 @@ export const quiz = [
       ),
     ],
   }),
+  ask.transfer('fast-node', 'Writes after a fast clock', {
+    question:
+      'The store keeps the write with the latest timestamp. Each server stamps writes with its own clock. Server A’s clock is 30 s fast, B’s is right, and C’s is 10 s slow. Which status do all replicas have in the end?',
+    exhibit: exhibit.log('Writes to one row, with their real times', [
+      '12:00:00 via A  status=paid       ok',
+      '12:00:10 via B  status=packed     ok',
+      '12:00:25 via B  status=shipped    ok',
+      '12:00:38 via C  status=delivered  ok',
+    ]),
+    section: 'What counts is how far apart the clocks are',
+    hints: ['Work out the timestamp that each write gets.'],
+    reason:
+      'A write with a timestamp from the future beats other servers’ writes until their clocks catch up. Those writes get “ok”, but are lost.',
+    isScale: true,
+    options: [
+      answer('paid', '`paid`').right(
+        'Its timestamp is 12:00:30, the latest of the four. Three acknowledged writes are lost.',
+      ),
+      answer('packed', '`packed`').wrong(
+        'B stamps `packed` with 12:00:10. Another write gets a later timestamp.',
+      ),
+      answer('shipped', '`shipped`').wrong(
+        '`shipped` is the last write with a correct timestamp, but the store can’t know which clock is right.',
+      ),
+      answer('delivered', '`delivered`').wrong(
+        '`delivered` is the last write, but C stamps it 12:00:28. Work out the other timestamps in the same way.',
+      ),
+    ],
+  }),
+  ask.breakingPoint(
+    'slow-enough',
+    'One fast clock, one slow',
+    (slowMs) => variants.withGap(variants.withClocks(60, -slowMs), 170),
+    {
+      question:
+        'Replica A’s clock is 60 ms fast. Ann writes “on” at A, and 170 ms later “off” at B. The later timestamp wins. How slow must B’s clock be for “off” to be lost?',
+      section: 'What counts is how far apart the clocks are',
+      hints: ['How far apart must the two clocks be? How far apart are they if B’s clock is right?'],
+      reason:
+        '“Off” is lost once the skew is more than the 170 ms between the writes. That takes a clock at B that is over 170 − 60 = 110 ms slow.',
+      label: 'B’s clock is slow by',
+      unit: 'ms',
+      from: 0,
+      to: 300,
+      step: 20,
+      key: 120,
+      tolerance: 20,
+      safe: {
+        text: 'The lamp ends up off',
+        checks: expectLamps('off'),
+        because: 'Then the clocks are less than 170 ms apart, so “off” still has the later timestamp.',
+      },
+      broken: {
+        text: '“Off” is thrown away',
+        checks: expectLamps('on'),
+        because: 'A smaller error is enough, because the errors of a fast clock and a slow clock add up.',
+      },
+    },
+  ),
   ask.transfer('merged-logs', 'Two lines from two servers', {
     question:
       'Each server stamps its log with its own wall clock. NTP keeps each clock within 50 ms of the right time. What do these lines tell you about the real order?',
@@ -213,3 +213,31 @@ export const quiz = [
     ],
   }),
 ];
+
+export const finalQuestion = ask.transfer('three-error-bounds', 'Three servers, three clocks', {
+  question:
+    'Each server stamps its log with its own wall clock, and reports the most that this clock can be wrong. Which order do the timestamps prove?',
+  exhibit: exhibit.log('Three logs, sorted by timestamp', [
+    '09:00:00.100 ±10 ms  auth   key revoked',
+    '09:00:00.130 ±25 ms  files  report downloaded',
+    '09:00:00.165 ±40 ms  mail   report sent',
+  ]),
+  section: 'What counts is how far apart the clocks are',
+  hints: ['Write down the earliest and the latest real time of each line. Which ranges overlap?'],
+  reason:
+    'Two timestamps prove an order only if they differ by more than the errors of both clocks together.',
+  options: [
+    answer('revoke-download', 'Only that the key was revoked before the download.').wrong(
+      '30 ms is more than either clock’s error. But one clock can be slow while the other is fast.',
+    ),
+    answer('revoke-mail', 'Only that the key was revoked before the mail.').right(
+      'These lines are 65 ms apart, and their clocks at most 10 + 40 ms. The other pairs are too close.',
+    ),
+    answer('all', 'The order of all three events, as it is listed.').wrong(
+      'Sorting compares the numbers, but each number comes from another clock, with its own error.',
+    ),
+    answer('none', 'No order, because all three clocks differ.').wrong(
+      'Different clocks can prove an order, if you know how far apart they can be.',
+    ),
+  ],
+});
