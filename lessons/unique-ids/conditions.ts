@@ -55,6 +55,6 @@ export const shareOnlyTheTime = keyMoment(
 /** Only for runs in which A goes on to refuse an order. */
 export const clockGoesBack = keyMoment(
   { after: { type: 'clock changed' } },
-  'A’s clock jumps back, to a time before its last ID.',
+  'Checkout A’s clock jumps back, to before its last ID.',
   isSnowflake,
 );

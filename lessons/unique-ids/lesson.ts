@@ -19,13 +19,15 @@ export const quiz = [
     question:
       'B’s clock is 200 ms fast, so the two checkouts never show the same time at once. They take 100 orders in one second, with milliseconds as IDs and no unique constraint. What most likely happens?',
     pauseBefore: { type: 'delivered' },
-    section: 'Every pair of orders is a chance to collide',
+    section: 'Was it just bad luck?',
     hints: ['B’s clock shows 600 now. Will A’s clock ever show 600?'],
     reason:
       'Two orders collide if their clocks show the same number. They don’t have to come at the same time.',
     options: [
       option('none', 'All orders are stored.', [run.hasStatus('ok')])
-        .because('A’s clock shows each of B’s readings 200 ms later, so both checkouts use the same IDs.')
+        .because(
+          'Checkout A’s clock shows each of B’s readings 200 ms later, so both checkouts use the same IDs.',
+        )
         .rightIf('the checkouts use Snowflake IDs', variants.snowflakeWithBFast),
       option('overwritten', 'Some orders vanish silently.', [expectCollision]).because(
         'An order at A can get the ID that an order at B got 200 ms earlier, and then overwrites it.',
@@ -59,6 +61,60 @@ export const quiz = [
         'Nora and Ben get different clock readings. But A’s clock reaches Emil’s ID 300 ms after B’s did, and that write replaces his order.',
     },
   }),
+  ask.possibilities('short-ids', 'Shorter IDs for photos', {
+    replaces: ['export-by-id'],
+    question:
+      'To get short links, a photo service keeps only the start of a random UUID. It expects a million photos, and `id` is the primary key.',
+    exhibit: exhibit.code('upload.ts', [
+      '// 32 bits: 4.3 billion values',
+      'const id = randomUUID().slice(0, 8);',
+      'await photos.upsert({ id, image });',
+    ]),
+    section: 'A long random ID needs no coordination',
+    hints: [
+      'What does the ID depend on? How many pairs do the photos form? What does an upsert do with a known key?',
+    ],
+    reason:
+      'Expect random IDs to collide near the square root of the number of values. Only a plain insert reports it.',
+    items: [
+      possibility('clock', 'Does a clock that is set back make a collision more likely?').no(
+        'A random UUID doesn’t contain the time.',
+      ),
+      possibility('collision', 'Is it likely that two of the photos get the same ID?').yes(
+        'With 32 bits, a collision is likely after 77,000 IDs. Among a million, it is almost certain.',
+      ),
+      possibility('overwrite', 'Can one photo replace another, despite the primary key?').yes(
+        'An upsert turns the conflict into an update. A plain insert would fail instead.',
+      ),
+    ],
+  }),
+  ask.breakingPoint('jump-back', 'A clock that jumps back', variants.withClockSetBackBy, {
+    question:
+      'Checkout A makes Snowflake IDs, and refuses an order if its clock shows an earlier time than its last ID. Its customers come at 410 ms and 670 ms. At 500 ms, its clock jumps back. What is the smallest jump at which it refuses the second order?',
+    section: 'Attack your new IDs',
+    hints: ['Which two times does the checkout compare, and when?'],
+    reason:
+      'At the second order, the clock shows 670 ms minus the jump. That is before the last ID’s 410 ms if the jump is over 260 ms.',
+    label: 'Clock jumps back by',
+    unit: 'ms',
+    from: 0,
+    to: 500,
+    step: 25,
+    key: 275,
+    tolerance: 25,
+    safe: {
+      text: 'Every order is stored',
+      checks: numbers({ confirmed: 4, overwritten: 0 }),
+      because:
+        'After that jump, the clock is past 410 ms when the customer comes. The checkout looks at it only then.',
+    },
+    broken: {
+      text: 'One order is refused',
+      checks: numbers({ refused: 1, overwritten: 0 }),
+      because:
+        'A smaller jump is enough: the clock must have reached the last ID’s time again by the next order.',
+    },
+  }),
   ask.transfer('random-machine-ids', 'Machine IDs for sixty instances', {
     replaces: ['machine-ids'],
     question:
@@ -86,33 +142,6 @@ export const quiz = [
       ),
       answer('sync', 'Keep the clocks of all instances within 1 ms.').wrong(
         'Two instances with the same machine ID still generate the same ID when their clocks show the same millisecond.',
-      ),
-    ],
-  }),
-  ask.possibilities('short-ids', 'Shorter IDs for photos', {
-    replaces: ['export-by-id'],
-    question:
-      'To get short links, a photo service keeps only the start of a random UUID. It expects a million photos, and `id` is the primary key.',
-    exhibit: exhibit.code('upload.ts', [
-      '// 32 bits: 4.3 billion values',
-      'const id = randomUUID().slice(0, 8);',
-      'await photos.upsert({ id, image });',
-    ]),
-    section: 'A long random ID needs no coordination',
-    hints: [
-      'What does the ID depend on? How many pairs do the photos form? What does an upsert do with a known key?',
-    ],
-    reason:
-      'Expect random IDs to collide near the square root of the number of values. Only a plain insert reports it.',
-    items: [
-      possibility('clock', 'Does a clock that is set back make a collision more likely?').no(
-        'A random UUID doesn’t contain the time.',
-      ),
-      possibility('collision', 'Is it likely that two of the photos get the same ID?').yes(
-        'With 32 bits, a collision is likely after 77,000 IDs. Among a million, it is almost certain.',
-      ),
-      possibility('overwrite', 'Can one photo replace another, despite the primary key?').yes(
-        'An upsert turns the conflict into an update. A plain insert would fail instead.',
       ),
     ],
   }),

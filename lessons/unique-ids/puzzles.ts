@@ -224,7 +224,7 @@ export default definePuzzles(
     ],
     explanations: [
       say(
-        'A’s clock showed 400 ms twice, and the restart erased the last ID, so Nora got Ben’s ID. His late order then replaced hers. To prevent it, save each ID before you use it, or take a never-used machine ID. A unique constraint would have kept her row.',
+        'The clock showed 400 ms twice, and the restart erased the last ID, so Nora got Ben’s ID. His late order then replaced hers. To prevent it, save each ID before you use it, or take a never-used machine ID. A unique constraint would have kept her row.',
       ),
     ],
     deadEnds: [
@@ -238,12 +238,12 @@ export default definePuzzles(
         run.has({ type: 'timer fired' }, 1),
       ),
       say(
-        'Too early: A will remember Ben’s ID, and you have used your only restart.',
+        'Too early: checkout A will remember Ben’s ID, and you have used your only restart.',
         hasRestarted,
         not(hasSent('Ben')),
       ),
       say(
-        'A’s clock never went back, so Nora got a new time in her ID.',
+        'Checkout A’s clock never went back, so Nora got a new time in her ID.',
         hasSent('Nora'),
         not(isClockSetBack),
       ),

@@ -170,7 +170,7 @@ export default defineSandbox({
     ].map((reason) => ({ ...reason, keyMoment: shareAnId })),
     ...[
       say(
-        'A’s clock showed a time before its last ID, so A refused to risk a repeated ID.',
+        'Checkout A’s clock showed a time before its last ID, so it refused to risk a repeated ID.',
         isRefused,
         isAllConfirmed,
       ),

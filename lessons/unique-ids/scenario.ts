@@ -18,3 +18,9 @@ export const sameMachineId: Variant = { knobs: { scheme: 'snowflake', 'same-mach
 
 /** A's clock shows the times from 200 to 500 ms twice. */
 export const clockSetBack: Variant = { knobs: { scheme: 'snowflake', orders: 100, 'clock-step': 300 } };
+
+/** With this seed, checkout A has two customers: at 410 ms and at 670 ms. Its clock jumps at 500 ms. */
+export const withClockSetBackBy = (stepMs: number): Variant => ({
+  seed: 61,
+  knobs: { scheme: 'snowflake', orders: 4, 'clock-step': stepMs },
+});
