@@ -71,66 +71,31 @@ export const quiz = [
         'Payment logs the taco with 3, and the pizza with 4. Kitchen jumps from 0 to that 4, and adds 1.',
     },
   }),
-  ask.transfer('receive-rule', 'Reviewing a Lamport clock', {
+  ask.breakingPoint('faster-network', 'A network that gets faster', variants.withFastNetwork, {
     question:
-      'With this code, a line about a received message sometimes sorts above the line that caused it. What must `onMessage` do before it calls `log`?',
-    exhibit: exhibit.code('logger.ts', [
-      'let counter = 0;',
-      'function log(text) {',
-      '  counter += 1;',
-      '  write(counter, text);',
-      '}',
-      'function send(to, body) {',
-      '  log("sent " + body);',
-      '  post(to, { body, n: counter });',
-      '}',
-      'function onMessage(m) {',
-      '  log("received " + m.body);',
-      '}',
-    ]),
-    section: 'Add 1 to the largest number that you have seen',
-    hints: [
-      'The next line must come after the sender’s lines, and after this server’s own lines. Try counters of 3 and 9, both ways round.',
-    ],
+      'Orders go from Shop to Payment to Kitchen. Each logs an order and passes it on immediately. The log is sorted by wall clocks, and only Payment’s is wrong: 45 ms fast. You make the network faster. What is the largest delay at which the log puts an effect before its cause?',
+    section: 'A merged log can put an effect before its cause',
+    hints: ['Which line does the fast clock move down the log? How much later is the next line written?'],
     reason:
-      'On receiving, take the larger of your counter and the message’s timestamp. The next event adds 1 to that.',
-    options: [
-      answer('max', '`counter = max(counter, m.n)`').right(
-        'The next line gets a larger timestamp than the sender’s lines and than this server’s own.',
-      ),
-      answer('copy', '`counter = m.n`').wrong(
-        'A message with a small timestamp would set the counter back. New lines would sort above this server’s older lines.',
-      ),
-      answer('increment', '`counter = counter + 1`').wrong(
-        'That ignores the sender’s timestamp. A quiet server still has a smaller counter than a busy one.',
-      ),
-      answer('clock', '`counter = max(counter, Date.now())`').wrong(
-        'The order would depend on wall clocks again. A receiver with a slow clock still sorts above the sender.',
-      ),
-    ],
-  }),
-  ask.transfer('incident-log', 'What an incident log proves', {
-    question:
-      'The numbers are Lamport timestamps, and servers affect each other only through messages that carry them. You see only these lines. What do the timestamps prove?',
-    exhibit: exhibit.log('incident.log', ['17  config  limits reloaded', '42  api     out of memory']),
-    section: 'A smaller timestamp doesn’t prove a cause',
-    hints: ['A cause has the smaller timestamp. Does that also work the other way round?'],
-    reason:
-      'Lamport timestamps can rule a cause out. They can’t prove a cause, or tell you what came first in real time.',
-    options: [
-      answer('not-reverse', 'The memory error didn’t cause the reload.').right(
-        'An effect has a larger timestamp than its cause, and 17 is less than 42.',
-      ),
-      answer('earlier', 'The reload came earlier in real time.').wrong(
-        'A quiet server counts slowly. It may have written 17 long after the API wrote 42.',
-      ),
-      answer('heard', 'The API had heard of the reload by then.').wrong(
-        'The API can reach 42 by counting its own lines, without any message from the config server.',
-      ),
-      answer('between', 'There were 24 events between the two lines.').wrong(
-        'Each server counts for itself. The difference between two servers’ timestamps isn’t a count of events.',
-      ),
-    ],
+      '“Paid” is stamped 45 ms too late, and “cooked” follows one message later. A faster network needs better clocks, or a counter.',
+    label: 'Delay of each message',
+    unit: 'ms',
+    from: 200,
+    to: 10,
+    step: 10,
+    key: 40,
+    tolerance: 10,
+    safe: {
+      text: '“Paid” stands above “cooked”',
+      checks: [run.counts('misplaced', 0)],
+      because:
+        'That message takes longer than Payment’s clock is ahead, so “cooked” still gets the later time.',
+    },
+    broken: {
+      text: '“Cooked” stands above “paid”',
+      checks: [run.counts('misplaced of kitchen', { atLeast: 1 })],
+      because: 'It breaks sooner: only one message lies between “paid” and “cooked”, not two.',
+    },
   }),
   ask.transfer('reply-timestamp', 'The timestamp of the next line', {
     question:
@@ -173,4 +138,91 @@ export const quiz = [
     ],
     prefilled: ['p', 'q', 'r', 't'],
   }),
+  ask.transfer('incident-log', 'What an incident log proves', {
+    question:
+      'The numbers are Lamport timestamps, and servers affect each other only through messages that carry them. You see only these lines. What do the timestamps prove?',
+    exhibit: exhibit.log('incident.log', ['17  config  limits reloaded', '42  api     out of memory']),
+    section: 'A smaller timestamp doesn’t prove a cause',
+    hints: ['A cause has the smaller timestamp. Does that also work the other way round?'],
+    reason:
+      'Lamport timestamps can rule a cause out. They can’t prove a cause, or tell you what came first in real time.',
+    options: [
+      answer('not-reverse', 'The memory error didn’t cause the reload.').right(
+        'An effect has a larger timestamp than its cause, and 17 is less than 42.',
+      ),
+      answer('earlier', 'The reload came earlier in real time.').wrong(
+        'A quiet server counts slowly. It may have written 17 long after the API wrote 42.',
+      ),
+      answer('heard', 'The API had heard of the reload by then.').wrong(
+        'The API can reach 42 by counting its own lines, without any message from the config server.',
+      ),
+      answer('between', 'There were 24 events between the two lines.').wrong(
+        'Each server counts for itself. The difference between two servers’ timestamps isn’t a count of events.',
+      ),
+    ],
+  }),
+  ask.transfer('receive-rule', 'Reviewing a Lamport clock', {
+    question:
+      'With this code, a line about a received message sometimes sorts above the line that caused it. What must `onMessage` do before it calls `log`?',
+    exhibit: exhibit.code('logger.ts', [
+      'let counter = 0;',
+      'function log(text) {',
+      '  counter += 1;',
+      '  write(counter, text);',
+      '}',
+      'function send(to, body) {',
+      '  log("sent " + body);',
+      '  post(to, { body, n: counter });',
+      '}',
+      'function onMessage(m) {',
+      '  log("received " + m.body);',
+      '}',
+    ]),
+    section: 'Add 1 to the largest number that you have seen',
+    hints: [
+      'The next line must come after the sender’s lines, and after this server’s own lines. Try counters of 3 and 9, both ways round.',
+    ],
+    reason:
+      'On receiving, take the larger of your counter and the message’s timestamp. The next event adds 1 to that.',
+    options: [
+      answer('max', '`counter = max(counter, m.n)`').right(
+        'The next line gets a larger timestamp than the sender’s lines and than this server’s own.',
+      ),
+      answer('copy', '`counter = m.n`').wrong(
+        'A message with a small timestamp would set the counter back. New lines would sort above this server’s older lines.',
+      ),
+      answer('increment', '`counter = counter + 1`').wrong(
+        'That ignores the sender’s timestamp. A quiet server still has a smaller counter than a busy one.',
+      ),
+      answer('clock', '`counter = max(counter, Date.now())`').wrong(
+        'The order would depend on wall clocks again. A receiver with a slow clock still sorts above the sender.',
+      ),
+    ],
+  }),
 ];
+
+export const finalQuestion = ask.transfer('two-messages', 'A worker’s next three events', {
+  question:
+    'A worker has a Lamport clock, and each line of its log is one event. Which timestamp does the last line get?',
+  exhibit: exhibit.log('worker.log', [
+    '14  job started',
+    ' ?  received a message with timestamp 21',
+    ' ?  received a message with timestamp 9',
+    ' ?  job finished',
+  ]),
+  section: 'Add 1 to the largest number that you have seen',
+  hints: [
+    'Stamp one line at a time. Each must sort after the line above it, and after the message that caused it.',
+  ],
+  reason: 'A receive gets the larger of the two counters, plus 1. Any other event adds 1.',
+  isScale: true,
+  options: [
+    answer('received', '11').wrong('The message with the 9 would then have set the counter back.'),
+    answer('own', '17').wrong('That ignores the messages. A line would sort before the send that caused it.'),
+    answer('no-step', '22').wrong(
+      'Receiving is an event too, so it needs a timestamp larger than both counters.',
+    ),
+    answer('rule', '24').right('The three lines get 22, 23 and 24.'),
+    answer('twice', '26').wrong('That adds 1 twice for each message, but each line is only one event.'),
+  ],
+});

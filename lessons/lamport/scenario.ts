@@ -27,3 +27,5 @@ export const twoOvertakes: Variant = {
   ...byLamportTimestamp,
   script: [delayPizza, inFlight(delay(message('payment', 'kitchen', 'job'), 200 * ms), 20 * ms)],
 };
+
+export const withFastNetwork = (latency: number): Variant => ({ knobs: { 'payment-clock': 45, latency } });
