@@ -98,6 +98,32 @@ export const quiz = [
       ),
     ],
   }),
+  ask.breakingPoint('last-word', 'Three choices in a row', variants.withThreeChoices, {
+    question:
+      'The phones use version vectors, and send each change to both others. Ann chooses pizza. Bob chooses sushi 60 ms after Ann, and Cem chooses tacos 235 ms after Ann. What is the smallest delay between the phones that leaves more than one plan in the end?',
+    section: 'A change replaces exactly what its author had seen',
+    hints: ['What must Cem have seen for tacos to replace everything?'],
+    reason:
+      'Tacos replace all that Cem has seen, even two siblings. Sushi has 235 − 60 = 175 ms to reach him.',
+    label: 'Delay between phones',
+    unit: 'ms',
+    from: 10,
+    to: 200,
+    step: 10,
+    key: 180,
+    tolerance: 10,
+    safe: {
+      text: 'Only tacos are left',
+      checks: [expectPlans('tacos')],
+      because:
+        'With that delay, Cem has heard of both plans. His tacos replace them, even if they were in conflict.',
+    },
+    broken: {
+      text: 'Sushi and tacos are left',
+      checks: [expectPlans('sushi', 'tacos')],
+      because: 'A shorter delay is enough: Cem must have seen sushi too, and sushi starts 60 ms after pizza.',
+    },
+  }),
   ask.transfer('merged-version', 'The version of a merged cart', {
     question:
       'Phone B merges these two siblings into one cart, and saves it as a new change of its own. By the rule for version vectors, which version does the merged cart get?',
@@ -122,7 +148,7 @@ export const quiz = [
   }),
   ask.fillClocks('stamp-events', 'Stamp each event', {
     question: 'Give each event its vector clock. Sends and receives count too. A missing counter is 0.',
-    section: 'The same counters work for every event',
+    section: 'From changes to all events',
     hints: [
       'Follow the lines and arrows backwards. How many events of each person can you reach? Count this event too.',
       'A receiver takes the larger value of each counter. Every event adds 1 to its owner’s counter.',

@@ -10,7 +10,6 @@ import {
   run,
   say,
   sayMissed,
-  sayTiming,
 } from '#/course/author';
 import { choose } from '#/protocols/register/scenarios/vector-clocks';
 import { annProtests, areDifferent, choiceAt, endsWith, isPizzaLost, toVersion } from './conditions';
@@ -52,8 +51,8 @@ export default definePuzzles(
     id: 'overwrite-unseen',
     title: 'Erase a plan that Bob never saw',
     situation:
-      'Three phones share a dinner plan. Each change gets the next version number. The highest wins. Names break ties. Ann picks pizza, then Bob sushi.',
-    rules: 'Make Bob erase pizza on all phones without seeing it.',
+      'Three phones share a dinner plan. Ann picks pizza, then Bob sushi. Each change gets the next version number. The highest version wins. In a tie, Bob beats Ann.',
+    rules: 'Make sushi win on all phones, without Bob seeing pizza.',
     concept: 'A hidden conflict',
     hints: [
       'Which number does sushi get if pizza hasn’t reached Bob? His own updates must still get through.',
@@ -75,9 +74,7 @@ export default definePuzzles(
     ],
     explanations: [
       {
-        ...say(
-          'Both plans got v1, and “Bob” sorts after “Ann”, so he wins. Ann thinks that he rejected her pizza.',
-        ),
+        ...say('Both plans got v1, and Bob wins a tie. Ann thinks that he rejected her pizza.'),
         keyMoment: getsFirstNumber,
       },
     ],
@@ -108,8 +105,8 @@ export default definePuzzles(
         run.inOrder({ ...updateForBob, type: 'delivered', contains: 'pizza' }, choiceAt('B')),
       ),
       ...Object.entries({ A: 'Ann', C: 'Cem' }).map(([phone, name]) =>
-        sayTiming(
-          `Bob chose without seeing pizza, but you also stopped his sushi on its way to ${name}.`,
+        say(
+          `Bob didn’t see pizza, but his sushi never reached ${name}. Can you make pizza late, and stop nothing?`,
           areDifferent,
           run.has({ type: 'dropped', from: 'B', to: phone }),
         ),

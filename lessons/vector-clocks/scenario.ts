@@ -36,3 +36,8 @@ export const cemSeesOnlyPizza: Variant = {
   ...withPizzaDelayedTo('B'),
   workload: createWorkload([0, 'ann', 'pizza'], [300, 'bob', 'sushi'], [350, 'cem', 'tacos']),
 };
+
+export const withThreeChoices = (latency: number): Variant => ({
+  knobs: { ...versionVectors, gap: 60, latency },
+  workload: createWorkload([0, 'ann', 'pizza'], [60, 'bob', 'sushi'], [235, 'cem', 'tacos']),
+});
