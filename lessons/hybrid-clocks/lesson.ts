@@ -91,29 +91,38 @@ export const quiz = [
     ],
     prefilled: ['p'],
   }),
-  ask.possibilities('nightly-snapshot', 'What a hybrid snapshot promises', {
-    replaces: ['snapshot-guarantees'],
-    question: 'All servers use hybrid clocks, and their wall clocks may differ by 200 ms.',
-    exhibit: exhibit.proposal('Proposal: a nightly snapshot', [
-      'At 01:00, when all earlier writes have arrived, we export every record with a hybrid timestamp up to midnight.',
-      'The shop tells Shipping about each order in a message that carries the timestamp. Support keeps its notes on a third server, which exchanges no messages with the others.',
-    ]),
-    section: 'Take the later time, and add a counter',
-    hints: ['Along which ways does a timestamp travel? Is a hybrid timestamp the real time?'],
-    reason:
-      'Hybrid timestamps put causes before effects, along messages that carry them. They are only close to the real time.',
-    items: [
-      possibility('shipment', 'If the export has a shipment, must it have that shipment’s order?').yes(
-        'The message carried the order’s timestamp, so the shipment’s timestamp is later.',
-      ),
-      possibility('note', 'If the export has a note, must it have every order placed before that note?').no(
-        'No message connects the note with the other servers. With a slow clock, it can get an earlier timestamp than an order placed just before it.',
-      ),
-      possibility('real-time', 'Must the export have every record written before midnight in real time?').no(
-        'A server with a fast clock stamps a record from just before midnight with a time after midnight.',
-      ),
-    ],
-  }),
+  ask.breakingPoint(
+    'pulled-out',
+    'How fast may one clock be?',
+    (fastMs) => variants.withBackupAt(1240, variants.withClock(fastMs)),
+    {
+      question:
+        'All servers use hybrid clocks. A pizza is ordered at 1,100 ms, paid at 1,140 ms and baked at 1,180 ms. The backup has all steps stamped up to 1,240 ms. Only Payment’s clock is wrong. How fast must it be for “baked” to miss the backup?',
+      section: 'One fast clock pulls the others ahead',
+      hints: ['Which time does Payment’s message bring to Kitchen? Does that time advance on the way?'],
+      reason:
+        'Kitchen takes the time of “paid”, which is 1,140 ms plus the error. With an error of over 100 ms, both steps are stamped too late.',
+      label: 'Payment’s clock is fast by',
+      unit: 'ms',
+      from: 0,
+      to: 480,
+      step: 30,
+      key: 120,
+      tolerance: 30,
+      safe: {
+        text: 'The backup has all three steps',
+        checks: expectBackupLines(1, 1, 1),
+        because:
+          'Then both times that Kitchen knows are inside the backup. It takes the later time, but its own clock doesn’t become fast.',
+      },
+      broken: {
+        text: 'The backup has only the order',
+        checks: expectBackupLines(1, 0, 0),
+        because:
+          'A smaller error is enough. Kitchen’s own clock is right, but “baked” must get a later timestamp than “paid”.',
+      },
+    },
+  ),
   ask.transfer('future-timestamps', 'Timestamps from the future', {
     question:
       'The servers use hybrid clocks (time + counter), and accept any timestamp. B’s wall clock is right. After the log ends, A’s clock is corrected. Which timestamp does B give to its next write, at 12:05:00?',
@@ -139,6 +148,29 @@ export const quiz = [
       ),
       answer('wall-counts', '12:05:00 + 3').wrong(
         'The time is compared first. A larger counter wouldn’t put this write after the one at 13:00:01.',
+      ),
+    ],
+  }),
+  ask.possibilities('nightly-snapshot', 'What a hybrid snapshot promises', {
+    replaces: ['snapshot-guarantees'],
+    question: 'All servers use hybrid clocks, and their wall clocks may differ by 200 ms.',
+    exhibit: exhibit.proposal('Proposal: a nightly snapshot', [
+      'At 01:00, when all earlier writes have arrived, we export every record with a hybrid timestamp up to midnight.',
+      'The shop tells Shipping about each order in a message that carries the timestamp. Support keeps its notes on a third server, which exchanges no messages with the others.',
+    ]),
+    section: 'Take the later time, and add a counter',
+    hints: ['Along which ways does a timestamp travel? Is a hybrid timestamp the real time?'],
+    reason:
+      'Hybrid timestamps put causes before effects, along messages that carry them. They are only close to the real time.',
+    items: [
+      possibility('shipment', 'If the export has a shipment, must it have that shipment’s order?').yes(
+        'The message carried the order’s timestamp, so the shipment’s timestamp is later.',
+      ),
+      possibility('note', 'If the export has a note, must it have every order placed before that note?').no(
+        'No message connects the note with the other servers. With a slow clock, it can get an earlier timestamp than an order placed just before it.',
+      ),
+      possibility('real-time', 'Must the export have every record written before midnight in real time?').no(
+        'A server with a fast clock stamps a record from just before midnight with a time after midnight.',
       ),
     ],
   }),

@@ -54,7 +54,7 @@ export default definePuzzles(
     replaces: ['back-up-a-payment'],
     title: 'Back up a payment with no order',
     situation:
-      'Nora orders a pizza at 1,100 ms. Each server stamps a step with its own clock. A backup has all steps stamped up to 1,000 ms.',
+      'At 1,100 ms, Nora orders a pizza. Three servers stamp its steps (ordered, paid, baked) with their own clocks. The backup has all steps stamped up to 1,000 ms.',
     rules: 'Back up Nora’s payment, but not her order.',
     concept: 'Inconsistent snapshot',
     hints: ['The backup sees only timestamps. What must Payment’s clock show when Nora pays?'],
