@@ -4,7 +4,7 @@ import { adapt, keyMoment, ms, not, range, run, second, withoutNodes } from '#/c
 import scenario from './scenario';
 
 export const withoutTimestampServer = adapt(withoutNodes(scenario, 'time'), {
-  knobs: { 'replication-delay': { label: 'A to B takes', kind: range(4, 20, 2, 'ms') } },
+  knobs: { 'replication-delay': { label: 'Delay A to B', kind: range(4, 20, 2, 'ms') } },
   // Timeouts and resends come soon enough to fit on the timeline.
   params: { gossipUs: 140 * ms, timeoutUs: 120 * ms },
   stop: { atUs: second },
@@ -31,7 +31,7 @@ export const stampsUnaware = keyMoment(
 );
 export const stampsTooEarly = keyMoment(
   { after: cancelArrives },
-  'A has said “done”, but B’s clock gives an earlier timestamp.',
+  'Server A has said “done”, but B gives an earlier timestamp.',
   isOrderDone,
   looksOlder,
 );

@@ -12,36 +12,52 @@ export const claims = [
 ];
 
 export const quiz = [
-  ask.transfer('commit-wait-setting', 'Choosing a commit wait', {
+  ask.predict('wrong-clock-at-t', 'Three wrong clocks', variants.fastTimestampClock, {
     question:
-      'Each server stamps a write with its own clock, and waits before it says “done”. Any write that starts after that, however soon, must get a later timestamp. What is the shortest wait that guarantees it?',
-    exhibit: exhibit.config('cluster.yaml', [
-      'clock:',
-      '  # from true time, fast or slow',
-      '  typical_error: 1ms',
-      '  max_error: 4ms',
-      'round_trip_between_servers: 30ms',
-      'commit_wait: ?',
-    ]),
-    section: 'Wait until every clock has passed the timestamp',
-    hints: ['One server’s clock can be fast while another server’s clock is slow.'],
-    reason:
-      'Commit wait must cover the largest difference between two clocks. That is twice the error bound of one clock.',
-    isScale: true,
+      'Both servers get their timestamps from T, and use no commit wait. T’s clock is 200 ms fast, A’s 25 ms fast, and B’s 25 ms slow. Billing cancels at B after the order is done. What happens?',
+    pauseBefore: { type: 'delivered', kind: 'write' },
+    section: 'Or get all timestamps from one server',
+    hints: ['Which clock stamps the order, and which stamps the cancellation?'],
+    reason: 'Timestamps from one server only have to grow. They don’t have to tell the right time.',
     options: [
-      answer('two', '2 ms').wrong(
-        'A wait of 2 ms covers two typical clocks. When the errors are larger, a later write can get an earlier timestamp.',
+      option('right', 'Both servers keep “cancelled”.', bothCancelled).because(
+        'Both timestamps are 200 ms too late, so they are still in the right order.',
       ),
-      answer('four', '4 ms').wrong(
-        'A wait of 4 ms covers one wrong clock. The other clock can be 4 ms off in the opposite direction.',
-      ),
-      answer('eight', '8 ms').right(
-        'One clock can be 4 ms fast and another 4 ms slow. After 8 ms, even the slow clock has reached the timestamp.',
-      ),
-      answer('thirty', '30 ms').wrong(
-        'A wait of 30 ms is safe, but longer than needed. Commit wait sends no message, so the round trip doesn’t matter.',
-      ),
+      option('wrong', 'Both servers keep “ordered”.', bothOrdered)
+        .because(
+          'Neither A nor B reads its own clock. T stamps both writes, and its error is the same for both.',
+        )
+        .rightIf('each server uses its own clock', { ...variants.fastTimestampClock, knobs: { error: 25 } }),
+      option('error', 'The servers reject T’s timestamps.', run.has({ type: 'completed', outcome: 'failed' }))
+        .because('These servers don’t compare T’s time with their own clocks. They compare only timestamps.')
+        .neverRight('These servers accept any timestamp from T.'),
     ],
+  }),
+  ask.breakingPoint('race-with-the-bank', 'Hybrid clocks without a wait', variants.withUpdateDelay, {
+    question:
+      'Clocks are hybrid, with no commit wait. Server A’s clock is 18 ms fast, and B’s 18 ms slow. Server A stamps “ordered”, and sends B an update. Through the bank, “cancelled” reaches B 13 ms after that stamp. What is the smallest delay of the update at which “cancelled” loses?',
+    section: 'A cause outside your system carries no timestamp',
+    hints: ['Two paths lead from A to B. Which of them carries the order’s timestamp?'],
+    reason:
+      'Only the update carries the timestamp, so it must beat the 13 ms through the bank. If it doesn’t, B uses its clock, which is 36 ms behind A’s.',
+    label: 'Delay of the update',
+    unit: 'ms',
+    from: 4,
+    to: 80,
+    step: 4,
+    key: 16,
+    tolerance: 4,
+    safe: {
+      text: 'Both servers keep “cancelled”',
+      checks: [bothCancelled],
+      because: 'That update arrives first, so B knows which timestamp to beat, however slow its clock is.',
+    },
+    broken: {
+      text: 'Both servers keep “ordered”',
+      checks: [bothOrdered],
+      because:
+        'A shorter delay is enough: the update races against the path through the bank, not against the clocks’ errors.',
+    },
   }),
   ask.predict('worse-than-promised', 'Clocks that are worse than promised', variants.commitWaitLargeError, {
     question:
@@ -79,7 +95,7 @@ export const quiz = [
       variant: variants.longerWaitLargerError,
       changes: ['wait', 'error'],
       question:
-        'Commit wait is 30 ms. A’s clock is 25 ms fast, and B’s is 25 ms slow. Billing’s “cancelled” reaches B 37 ms after A has stamped “ordered”. The later timestamp wins. What does Billing hear?',
+        'Commit wait is 30 ms. Server A’s clock is 25 ms fast, and B’s is 25 ms slow. Billing’s “cancelled” reaches B 37 ms after A has stamped “ordered”. The later timestamp wins. What does Billing hear?',
       options: [
         option('right', '“Done”, and its write wins', bothCancelled),
         option('error', 'An error about the timestamp', [
@@ -118,6 +134,37 @@ export const quiz = [
       ),
       answer('gaps', 'A crash leaves gaps that block later writes.').wrong(
         'A crash does leave unused numbers. But nodes only compare timestamps, so no write waits for a missing number.',
+      ),
+    ],
+  }),
+  ask.transfer('commit-wait-setting', 'Choosing a commit wait', {
+    question:
+      'Each server stamps a write with its own clock, and waits before it says “done”. Any write that starts after that, however soon, must get a later timestamp. What is the shortest wait that guarantees it?',
+    exhibit: exhibit.config('cluster.yaml', [
+      'clock:',
+      '  # from true time, fast or slow',
+      '  typical_error: 1ms',
+      '  max_error: 4ms',
+      'round_trip_between_servers: 30ms',
+      'commit_wait: ?',
+    ]),
+    section: 'Wait until every clock has passed the timestamp',
+    hints: ['One server’s clock can be fast while another server’s clock is slow.'],
+    reason:
+      'Commit wait must cover the largest difference between two clocks. That is twice the error bound of one clock.',
+    isScale: true,
+    options: [
+      answer('two', '2 ms').wrong(
+        'A wait of 2 ms covers two typical clocks. When the errors are larger, a later write can get an earlier timestamp.',
+      ),
+      answer('four', '4 ms').wrong(
+        'A wait of 4 ms covers one wrong clock. The other clock can be 4 ms off in the opposite direction.',
+      ),
+      answer('eight', '8 ms').right(
+        'One clock can be 4 ms fast and another 4 ms slow. After 8 ms, even the slow clock has reached the timestamp.',
+      ),
+      answer('thirty', '30 ms').wrong(
+        'A wait of 30 ms is safe, but longer than needed. Commit wait sends no message, so the round trip doesn’t matter.',
       ),
     ],
   }),

@@ -119,7 +119,8 @@ export default definePuzzles(
     ],
     scenario: withoutTimestampServer,
     variant: { knobs: healthy },
-    healthy: 'A’s timestamp, 48, reaches B first. So “cancelled” gets 48 + 2, and wins.',
+    healthy:
+      'Server A stamps “ordered” 48, and tells B. So B stamps “cancelled” later (48 + 2), and it wins.',
     slider: 'replication-delay',
     timeline: openingTimeline,
     settleUs: 600 * ms,
@@ -129,7 +130,7 @@ export default definePuzzles(
     explanations: [
       {
         ...say(
-          'A’s first update was lost, so B used its own slow clock. A sent “ordered” again later, and it won.',
+          'The first update was lost, so B used its own slow clock. Server A sent “ordered” again later, and it won.',
           run.inOrder({ type: 'dropped', kind: 'gossip', from: 'A' }, updateArrives),
         ),
         keyMoment: stampsUnaware,
@@ -142,7 +143,7 @@ export default definePuzzles(
     misses: [
       ...blockedMisses,
       say(
-        'A’s update reached B {gap} before “cancelled” did, so B knew which timestamp to beat.',
+        'Server A’s update reached B {gap} before “cancelled” did, so B knew which timestamp to beat.',
         isUpdateFirst,
       ),
       {
@@ -167,7 +168,7 @@ export default definePuzzles(
         timeline: { ...openingTimeline, untilUs: 140 * ms },
       },
       start: ['slider 5'],
-      prompt: 'A’s update is now very slow. Choose how long the bank takes to reject the card.',
+      prompt: 'Server A’s update is now very slow. Choose how long the bank takes to reject the card.',
       hint: 'Without the update, B has only its own clock. That clock is slow, but it doesn’t stand still.',
       solution: ['slider 30'],
       outcomes: [{ ...cancelled, when: [isUpdateFirst], text: 'Cancelled, but after the update' }],
@@ -180,7 +181,7 @@ export default definePuzzles(
         },
       ],
       misses: [
-        say('A’s update reached B {gap} before “cancelled” did. Try a faster bank.', isUpdateFirst),
+        say('Server A’s update reached B {gap} before “cancelled” did. Try a faster bank.', isUpdateFirst),
         say(
           'The writes came only {gap} apart, so B’s slow clock hadn’t reached the order’s 48 yet.',
           run.inOrder({ ...cancelArrives, to: 'A' }, cancelArrives),
@@ -235,7 +236,7 @@ export default definePuzzles(
         limits: [lostWrites, saveTime],
         failures: [
           say(
-            'A’s timestamp, 48, hadn’t reached B. So the hybrid clock used B’s slow time, which was below 48.',
+            'Server A’s timestamp, 48, hadn’t reached B. So the hybrid clock used B’s slow time, which was below 48.',
             breaks(lostWrites),
             now.params({ timestamps: 'hybrid' }),
           ),
@@ -279,7 +280,7 @@ export default definePuzzles(
       'Get the cancelled pizza baked again: Billing hears “done”, and both servers keep “ordered”. It takes two changes.',
     concept: 'The error bound must be true',
     hints: [
-      'Two things protect the cancellation: A’s update, and the wait. What does each of them rely on?',
+      'Two things protect the cancellation: the update, and the wait. What does each of them rely on?',
       'Make the clocks worse than the wait allows, and delay the link between A and B.',
     ],
     scenario: { ...withoutTimestampServer, playbackUsPerSecond: 4_600 },

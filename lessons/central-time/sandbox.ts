@@ -44,12 +44,13 @@ export default defineSandbox({
       attack: ['off hybrid', 'off wait'],
       round: {
         goal: 'Hybrid clocks and the commit wait are both off.',
-        prompt: 'A’s update reaches B in time, but B’s clock is slow. Watch the timestamp of “cancelled”.',
+        prompt:
+          'Server A’s update reaches B in time, but B’s clock is slow. Watch the timestamp of “cancelled”.',
         timeline: { ...timeline, untilUs: 44 * ms },
         cures: [
           {
             ...say(
-              'A’s update told B the order’s timestamp, so B gave “cancelled” a later one. That works only if the update comes first.',
+              'The update told B the order’s timestamp, so B gave “cancelled” a later one. That works only if the update comes first.',
               isUpdateFirst,
               bothHave('cancelled'),
             ),
@@ -71,11 +72,11 @@ export default defineSandbox({
       round: {
         goal: 'Clocks are hybrid, but servers don’t wait. Undo the cancellation.',
         start: ['off wait', 'slider 6', 'cut A B from 48ms to 98ms'],
-        prompt: 'A and B lose their link for 50 ms. Drag that cut onto A’s update, “ordered 48”.',
+        prompt: 'Servers A and B lose their link for 50 ms. Drag that cut onto A’s update, “ordered 48”.',
         timeline: { ...timeline, untilUs: 124 * ms },
         misses: [
           say(
-            'A’s update reached B before the cut, so B knew which timestamp to beat. Cut earlier.',
+            'Server A’s update reached B before the cut, so B knew which timestamp to beat. Cut earlier.',
             isUpdateFirst,
           ),
         ],
@@ -92,7 +93,7 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'A delayed its “done” until even B’s slow clock was past the order’s timestamp. The price: each save took {writeMs} ms.',
+              'Server A held “done” until even B’s slow clock was past the order’s timestamp. The price: each save took {writeMs} ms.',
               bothHave('cancelled'),
               not(isUpdateFirst),
               not(isQuick),
