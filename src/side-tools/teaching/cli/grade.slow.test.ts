@@ -6,8 +6,9 @@ import { runCli } from '#/cli/run-cli';
 import { generateCase } from '#/course/drills/generators';
 import { solveCase } from '#/course/grading/skill-grader';
 import { readPuzzles } from '#/course/node/read-puzzles';
-import { quiz } from '../../../../lessons/outbox/lesson';
 import { listAssignedCases } from '../model/assigned-cases';
+import { assignLesson } from '../model/assigned-lesson';
+import { encodeAssignment } from '../model/assignment';
 import { SUBMISSION_FORMAT, type Submission } from '../model/submission';
 import { commands } from './commands';
 import { gradeOutput } from './grade-output';
@@ -70,6 +71,13 @@ it('checks answers against the key, and goes on after a damaged file', async () 
   const rows = readFileSync(csv, 'utf8').trimEnd().split('\r\n');
   expect(rows).toHaveLength(4);
   expect(rows[3]).toMatch(/^"'=HYPERLINK/);
+});
+
+it('grades only the questions that a link records', async () => {
+  const lessons = [assignLesson('outbox', ['relay-order'])];
+  const link = encodeAssignment({ title: 'Week 1', lessons, puzzles: [] });
+  const { files } = await grade(createFolder('recorded', { 'a.json': submit('Ann') }), '--assignment', link);
+  expect(files).toMatchObject([{ summary: '1 of 1 first answers right', warnings: [] }]);
 });
 
 it('replays each student’s own cases, and gives nothing for a classmate’s', async () => {
@@ -140,7 +148,7 @@ it('grades what the link lists, whatever a file lists', async () => {
 it.each([
   [
     'lessons=outbox&exercises=neither',
-    { summary: `1 of ${quiz.length} first answers right`, cells: { score: 1, 'maximum score': quiz.length } },
+    { summary: '1 of 3 first answers right', cells: { score: 1, 'maximum score': 3 } },
   ],
   ['exercises=neither', { summary: 'nothing to grade', cells: { score: 0, 'maximum score': 0 } }],
 ])('grades the old assignment %s without its exercise, and says so', async (items, expected) => {

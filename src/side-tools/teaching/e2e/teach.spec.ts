@@ -25,6 +25,7 @@ test('a teacher assigns work, and grades three files of which one is damaged', a
   await page.getByLabel('Title').fill('Week 1');
   await page.getByText(/^Choose lessons/).click();
   await page.getByRole('checkbox', { name: 'Transactional outbox', exact: true }).check();
+  await expect(page.getByLabel(/^The link, with 1 lesson/)).toHaveValue(/#v=3&.*lessons=outbox_\w+&/);
   await axe('the teachers’ page');
   await page.getByRole('link', { name: 'See it as a student' }).click();
 
@@ -71,7 +72,7 @@ test('a teacher assigns work, and grades three files of which one is damaged', a
   expect(annRow).toContain(`"Week 1","0","${maximum}"`);
   expect(bobRow).toContain(`"Week 1","0","${maximum}"`);
   expect(csv.text.trimEnd().split('\r\n').slice(1)).toEqual([
-    expect.stringMatching(/^"Ann Lee","S1".*"No work on.*"0"(,"no"){7}$/),
+    expect.stringMatching(new RegExp(`^"Ann Lee","S1".*"No work on.*"0"(,"no"){${maximum}}$`)),
     expect.stringMatching(/^"","","1.json","The file is damaged/),
     expect.stringMatching(/^"Bob".*exercises are retired: outbox\./),
   ]);
@@ -165,6 +166,7 @@ test('an old assignment says that its exercise is retired, and lists the rest', 
   await page.goto(link);
   await expect(page.getByText('they won’t be graded: outbox.')).toBeVisible();
   await expect(page.getByText('0 of 1 done.')).toBeVisible();
+  await expect(page.getByText(/only questions \d and \d count\. Left to do: 2 of 2/)).toBeVisible();
   await expect(page.getByText(/damaged|not in the course/)).toHaveCount(0);
   await page.goto('teach/');
   await waitForPage(page);

@@ -2,6 +2,8 @@
 
 import type { Level } from '#/course/drills/case-code';
 import { findDrill, type ListedDrill } from '#/course/drills/drills';
+import { type AssignedLesson, assignLesson, formatLesson, parseLesson } from './assigned-lesson';
+import { RELEASE_4_QUESTIONS } from './release-4-questions';
 
 /** Some generated cases of a drill, which differ from student to student. */
 export interface AssignedDrill {
@@ -15,8 +17,8 @@ export interface AssignedDrill {
 
 export interface Assignment {
   readonly title: string;
-  /** Slugs, in the teacher's order. */
-  readonly lessons: readonly string[];
+  /** In the teacher's order. Each names its questions, so that a new question adds no work to an existing link. */
+  readonly lessons: readonly AssignedLesson[];
   /** Ids. A lesson doesn't imply its puzzles, so that a new puzzle adds no work to an existing link. */
   readonly puzzles: readonly string[];
   /** At most one entry for each drill. */
@@ -31,7 +33,7 @@ export interface DecodedAssignment extends Assignment {
 }
 
 /** The slugs that this version of the course has. */
-export type CourseItems = Pick<Assignment, ItemKind>;
+export type CourseItems = Readonly<Record<ItemKind, readonly string[]>>;
 
 export const ITEM_KINDS = ['lessons', 'puzzles'] as const;
 export type ItemKind = (typeof ITEM_KINDS)[number];
@@ -40,9 +42,25 @@ export const MAX_ITEMS = 200;
 export const MAX_CASES = 20;
 export const SLUG = /^[a-z0-9][a-z0-9-]{0,59}$/;
 
+const FORMAT = '3';
+/** They name only a lesson's slug. */
+const OLD_FORMATS = ['1', '2'];
 /** A link that lacks either mark was cut off. */
-const [START_MARK, END_MARK] = ['v=2', 'end=1'];
+const [START_MARK, END_MARK] = [`v=${FORMAT}`, 'end=1'];
+/** Of the fragment. A longer one counts as cut off. */
 const MAX_LINK_LENGTH = 16_000;
+
+const migrateLesson = (slug: string) => assignLesson(slug, RELEASE_4_QUESTIONS.get(slug) ?? []);
+
+/** Leaves out a malformed slug, and a second entry for a lesson. */
+function parseLessons(entries: readonly string[], isOldFormat: boolean): AssignedLesson[] {
+  return entries
+    .slice(0, MAX_ITEMS)
+    .map(isOldFormat ? migrateLesson : parseLesson)
+    .filter(({ slug }, i, all) => SLUG.test(slug) && all.findIndex((other) => other.slug === slug) === i);
+}
+
+export const hasQuestions = ({ questionCodes }: AssignedLesson): boolean => questionCodes.length > 0;
 
 const formatDrill = ({ id, version, level, count }: AssignedDrill) =>
   `${id}-v${version}-level${level}-x${count}`;
@@ -58,11 +76,11 @@ function parseDrills(slugs: readonly string[]): AssignedDrill[] {
   return drills;
 }
 
-/** Returns a fragment such as `#v=2&title=Week%203&lessons=cap.pacelc&drills=lamport-stamps-v2-level2-x5&end=1`. */
+/** Returns a fragment such as `#v=3&title=Week%203&lessons=cap_benffvnszmpi&puzzles=overdraw.majority&end=1`. */
 export function encodeAssignment({ title, lessons, puzzles, drills = [] }: Assignment): string {
   const fields = {
     title: title.trim(),
-    lessons: lessons.join('.'),
+    lessons: lessons.map(formatLesson).join('.'),
     puzzles: puzzles.join('.'),
     drills: drills.map(formatDrill).join('.'),
   };
@@ -72,7 +90,7 @@ export function encodeAssignment({ title, lessons, puzzles, drills = [] }: Assig
   return `#${[START_MARK, ...pairs, END_MARK].join('&')}`;
 }
 
-/** Reads a link or its fragment. Returns null if it names no work. The slugs may be unknown. */
+/** Reads a link of any format, or its fragment. Returns null if it names no work. The slugs may be unknown. */
 export function decodeAssignment(link: string): DecodedAssignment | null {
   const fragment = link.slice(link.indexOf('#') + 1).slice(0, MAX_LINK_LENGTH);
   const pairs = fragment.replaceAll('&amp;', '&').split('&');
@@ -87,19 +105,21 @@ export function decodeAssignment(link: string): DecodedAssignment | null {
     else fields.set(name, i === pairs.length - 1 && name !== 'title' ? trimPunctuation(value) : value);
     if (name === 'end') break;
   }
-  const [lessons = [], puzzles = [], drillSlugs = [], exercises = []] = [
-    ...ITEM_KINDS,
-    'drills',
-    'exercises',
-  ].map((kind) => {
-    const listed = [...new Set(fields.get(kind)?.split('.'))];
+  const listEntries = (name: string) => [...new Set(fields.get(name)?.split('.'))];
+  const [puzzles = [], drillSlugs = [], exercises = []] = ['puzzles', 'drills', 'exercises'].map((kind) => {
+    const listed = listEntries(kind);
     const slugs = listed.filter((slug) => SLUG.test(slug)).slice(0, MAX_ITEMS);
     isDamaged ||= slugs.length < listed.length;
     return slugs;
   });
+  const format = fields.get('v') ?? '';
+  const isOldFormat = OLD_FORMATS.includes(format);
+  const lessonEntries = listEntries('lessons');
+  const lessons = parseLessons(lessonEntries, isOldFormat);
   const drills = parseDrills(drillSlugs);
   if (lessons.length + puzzles.length + drills.length + exercises.length === 0) return null;
-  isDamaged ||= drills.length < drillSlugs.length || !fields.has('v') || !fields.has('end');
+  isDamaged ||= lessons.length < lessonEntries.length || drills.length < drillSlugs.length;
+  isDamaged ||= !fields.has('end') || !(isOldFormat || (format === FORMAT && lessons.every(hasQuestions)));
   const title = fields.get('title')?.slice(0, MAX_TITLE_LENGTH) || 'Assignment';
   return {
     title,
@@ -127,9 +147,9 @@ export function findAssignedDrill({ id, version }: AssignedDrill): ListedDrill |
   return drill && version <= drill.version ? drill : undefined;
 }
 
-/** Returns the slugs of an assignment that the course doesn't have. */
+/** Returns the lessons and drills of an assignment that the course doesn't have. */
 export const listUnknownItems = (assignment: Assignment, course: CourseItems): string[] => [
-  ...ITEM_KINDS.flatMap((kind) => assignment[kind].filter((slug) => !course[kind].includes(slug))),
+  ...assignment.lessons.map(({ slug }) => slug).filter((slug) => !course.lessons.includes(slug)),
   ...(assignment.drills ?? []).filter((drill) => !findAssignedDrill(drill)).map(formatDrill),
 ];
 
@@ -137,10 +157,15 @@ export const listUnknownItems = (assignment: Assignment, course: CourseItems): s
 export function parseGradingLink(link: string, course: CourseItems): Assignment | string {
   const assignment = decodeAssignment(link);
   if (!assignment) return 'This is not the link of an assignment. Use the whole link that your students got.';
+  const unreadable = assignment.lessons.find(
+    (lesson) => !hasQuestions(lesson) && course.lessons.includes(lesson.slug),
+  );
+  if (unreadable)
+    return `This link’s list of questions for the lesson ${unreadable.slug} is damaged or cut off. Copy the whole link again.`;
   if (assignment.isDamaged)
     return 'This link is damaged or cut off, so work may be missing from it. Copy the whole link again.';
   // A puzzle that has left the course is left out of the maximum, and each row says so.
-  const unknown = listUnknownItems({ ...assignment, puzzles: [] }, course);
+  const unknown = listUnknownItems(assignment, course);
   if (unknown.length === 0) return assignment;
   return `This version of Faultline has nothing called ${unknown.join(', ')}. Check the link, or remove that from it to grade the rest.`;
 }

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { neitherLesson } from '#/course/neither-lesson.fixture';
 import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
+import { assignLesson, formatLesson, MAX_QUESTIONS } from './assigned-lesson';
 import { type Assignment, decodeAssignment, encodeAssignment, parseGradingLink } from './assignment';
 import { formatCsv, type GradedFile, gradeSubmissions } from './grade-submissions';
 import { type Grader, gradeWork } from './grade-work';
@@ -9,9 +10,11 @@ import { SUBMISSION_FORMAT, type Submission } from './submission';
 
 const assignment = {
   title: 'Week 3: CAP & #2 – 東京',
-  lessons: ['cap', 'raft-log'],
+  lessons: [assignLesson('cap', ['too-slow', 'balance']), assignLesson('raft-log', ['one'])],
   puzzles: ['pay-twice'],
 };
+const course = { lessons: ['cap', 'raft-log', 'later'], puzzles: ['pay-twice'] };
+const oldCap = assignLesson('cap', ['balance', 'c-and-a']);
 const link = `https://example.org/assignment/${encodeAssignment(assignment)}`;
 const intact = { ...assignment, isDamaged: false };
 
@@ -43,17 +46,58 @@ it.each([
 ])('reads what is left of %s, and reports the damage', (damaged) => {
   expect(decodeAssignment(`#v=2&${damaged.slice(1)}&end=1`)).toEqual({
     title: 'Assignment',
-    lessons: ['cap'],
+    lessons: [oldCap],
     puzzles: [],
     isDamaged: true,
   });
 });
 
 it('grades only against a whole link whose work is in the course', () => {
-  expect(parseGradingLink(link, assignment)).toMatchObject(assignment);
-  expect(parseGradingLink('#title=Week', assignment)).toMatch(/not the link of an assignment/);
-  expect(parseGradingLink(link.slice(0, -12), assignment)).toMatch(/cut off/);
-  expect(parseGradingLink('#v=2&lessons=cap.gone&end=1', assignment)).toMatch(/nothing called gone\./);
+  expect(parseGradingLink(link, course)).toMatchObject(assignment);
+  expect(parseGradingLink('#title=Week', course)).toMatch(/not the link of an assignment/);
+  expect(parseGradingLink(link.slice(0, -12), course)).toMatch(/cut off/);
+  expect(parseGradingLink('#v=2&lessons=cap.gone&end=1', course)).toMatch(/nothing called gone\./);
+});
+
+it('writes a lesson’s questions as earlier links have them', () => {
+  // If this changes, those links no longer open.
+  expect(formatLesson(oldCap)).toBe('cap_benffvnszmpi');
+});
+
+it.each([1, 2])('gives a link of format %i the questions of 4.0.0', (format) => {
+  expect(parseGradingLink(`#v=${format}&lessons=cap&end=1`, course)).toMatchObject({ lessons: [oldCap] });
+  expect(parseGradingLink(`#v=${format}&lessons=later&end=1`, course)).toMatch(
+    /questions for the lesson later/,
+  );
+  expect(parseGradingLink(`#v=${format}&lessons=constructor&end=1`, course)).toMatch(/nothing called/);
+});
+
+const capEntry = formatLesson(oldCap);
+const manyIds = Array.from({ length: MAX_QUESTIONS + 1 }, (_, i) => `q${i}`);
+
+it.each([
+  ['no list', 'cap'],
+  ['no questions', formatLesson(assignLesson('cap', []))],
+  ['a changed character', capEntry.replace(/_./, '_0')],
+  ['a lost question', capEntry.replace(/_..../, '_')],
+  ['a lost checksum', capEntry.slice(0, -4)],
+  ['a second list', `${capEntry}_abcd`],
+  ['another lesson’s list', formatLesson({ ...oldCap, slug: 'raft' }).replace('raft', 'cap')],
+  ['a question twice', formatLesson(assignLesson('cap', ['balance', 'balance']))],
+  ['too many questions', formatLesson(assignLesson('cap', manyIds))],
+  ['markup', formatLesson({ slug: 'cap', questionCodes: ['<br>'] })],
+])('refuses a lesson with %s, and names it', (_, entry) => {
+  const damaged = `#v=3&lessons=${entry}&end=1`;
+  expect(decodeAssignment(damaged)).toMatchObject({ isDamaged: true, lessons: [{ questionCodes: [] }] });
+  expect(parseGradingLink(damaged, course)).toMatch(/list of questions for the lesson cap is damaged/);
+});
+
+it.each([
+  ['two lists for a lesson', `#v=3&lessons=${capEntry}.${formatLesson(assignLesson('cap', ['x']))}&end=1`],
+  ['an unknown format', `#v=4&lessons=${capEntry}&end=1`],
+  ['over 16,000 characters', `#v=3&lessons=${capEntry}&title=${'x'.repeat(16_000)}&end=1`],
+])('refuses a link with %s', (_, damaged) => {
+  expect(parseGradingLink(damaged, course)).toMatch(/^This link is damaged/);
 });
 
 it('keeps each drill’s version, level and number of cases, also in a link with nothing else', () => {
@@ -62,7 +106,7 @@ it('keeps each drill’s version, level and number of cases, also in a link with
     { id: 'strongest-model', version: 2, level: 3, count: 20 },
   ] as const;
   const drillsOnly = { title: 'Week 1', lessons: [], puzzles: [], drills };
-  expect(parseGradingLink(encodeAssignment(drillsOnly), assignment)).toEqual({
+  expect(parseGradingLink(encodeAssignment(drillsOnly), course)).toEqual({
     ...drillsOnly,
     isDamaged: false,
   });
@@ -78,12 +122,13 @@ it.each([
   ['lamport-stamps-v99-level1-x5', /nothing called lamport-stamps-v99/],
   ['constructor-v1-level1-x5', /nothing called constructor/],
 ])('refuses to grade against the drills %s', (drills, message) => {
-  expect(parseGradingLink(`#v=2&lessons=cap&drills=${drills}&end=1`, assignment)).toMatch(message);
+  expect(parseGradingLink(`#v=2&lessons=cap&drills=${drills}&end=1`, course)).toMatch(message);
 });
 
+const questionIds = neitherLesson.quiz.map(({ id }) => id);
 const week3 = {
   title: 'Week 3: CAP & retries',
-  lessons: ['cap', 'retries'],
+  lessons: ['cap', 'retries'].map((slug) => assignLesson(slug, questionIds)),
   puzzles: [],
 };
 const grader: Grader = {
@@ -95,7 +140,7 @@ const complete = {
   format: SUBMISSION_FORMAT,
   student: 'Ann Lee',
   assignment: week3.title,
-  lessons: week3.lessons.map((slug) => ({ slug, firstAnswers })),
+  lessons: week3.lessons.map(({ slug }) => ({ slug, firstAnswers })),
   exercises: [],
   puzzles: [],
 };
@@ -111,11 +156,11 @@ async function grade(...changes: object[]): Promise<GradedFile[]> {
 }
 
 it('opens an old link that names exercises, also if it names nothing else', () => {
-  expect(parseGradingLink('#v=2&lessons=cap&exercises=outbox.raft-reads&end=1', assignment)).toMatchObject({
-    lessons: ['cap'],
+  expect(parseGradingLink('#v=2&lessons=cap&exercises=outbox.raft-reads&end=1', course)).toMatchObject({
+    lessons: [oldCap],
     retiredExercises: ['outbox', 'raft-reads'],
   });
-  expect(parseGradingLink('#v=2&exercises=outbox&end=1', assignment)).toMatchObject({
+  expect(parseGradingLink('#v=2&exercises=outbox&end=1', course)).toMatchObject({
     lessons: [],
     retiredExercises: ['outbox'],
   });
@@ -184,7 +229,10 @@ it('lists retired work without a successor, and leaves it out of the score and t
       lessons: [{ slug: 'raft', firstAnswers: [retiredAnswer, retiredAnswer] }],
       puzzles: [retiredWin],
     }),
-    toAssignment({ lessons: ['raft'], puzzles: ['fast-menu', 'untouched'] }),
+    toAssignment({
+      lessons: [assignLesson('raft', [...questionIds, 'survivor'])],
+      puzzles: ['fast-menu', 'untouched'],
+    }),
     grader,
   );
   expect(cells).toMatchObject({
@@ -194,15 +242,39 @@ it('lists retired work without a successor, and leaves it out of the score and t
     puzzles: 0,
   });
   expect(warnings).toEqual([
+    'Left out of the maximum: 1 question that the quiz of raft no longer has.',
     'No points for retired work, because it can’t be replayed: question survivor of raft, puzzle fast-menu.',
     'Left out of the maximum, because the course has no such puzzle: fast-menu, untouched.',
   ]);
 });
 
+it('counts only the link’s questions, in the link’s order, however the quiz has grown', async () => {
+  const firstAnswers = [{ question: 'slow-request', options: ['one'], hints: 0 }];
+  const gradeWith = (...ids: string[]) =>
+    gradeWork(
+      toFile({ lessons: [{ slug: 'raft', firstAnswers }] }),
+      toAssignment({ lessons: [assignLesson('raft', ids)] }),
+      grader,
+    );
+  const { cells, warnings } = await gradeWith('safe-to-resend', 'slow-request');
+  expect(cells).toMatchObject({ score: 1, 'maximum score': 2 });
+  expect(Object.entries(cells).filter(([column]) => /^raft: .*\)$/.test(column))).toEqual([
+    [expect.stringContaining('question 1'), 'not answered'],
+    [expect.stringContaining('question 2'), expect.stringMatching(/^right/)],
+  ]);
+  expect(warnings).toEqual([]);
+  expect(await gradeWith('safe-to-resend')).toMatchObject({
+    cells: { score: 0, 'maximum score': 1 },
+    warnings: ['No work on: lesson raft.'],
+  });
+});
+
 const payTwice = await loadCoursePuzzle('neither', 'pay-twice');
 const successorGrader: Grader = {
   loadQuiz: async () =>
-    neitherLesson.quiz.slice(0, 1).map((question) => ({ ...question, replaces: ['survivor'] })),
+    neitherLesson.quiz.map((question) =>
+      question.id === 'slow-request' ? { ...question, replaces: ['survivor', 'elder'] } : question,
+    ),
   loadPuzzle: async () => ({
     ...payTwice,
     puzzle: { ...payTwice.puzzle, replaces: ['fast-menu', 'rarely-slow'] },
@@ -237,7 +309,7 @@ it.each([
 ])('counts only the answer to a retired question’s successor (%#)', async (firstAnswers, score) => {
   const { cells, warnings } = await gradeWork(
     toFile({ lessons: [{ slug: 'raft', firstAnswers }] }),
-    toAssignment({ lessons: ['raft'] }),
+    toAssignment({ lessons: [assignLesson('raft', ['survivor', 'elder'])] }),
     successorGrader,
   );
   expect(cells).toMatchObject({ score, 'maximum score': 1 });

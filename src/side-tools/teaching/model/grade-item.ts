@@ -12,6 +12,7 @@ import { isSolvedBy, type LoadedPuzzle } from '#/course/puzzles/solution';
 import type { Question } from '#/course/schema/quiz';
 import { formatCount } from '#/engine/text';
 import { listAssignedCases } from './assigned-cases';
+import { type AssignedLesson, findAssignedQuestions } from './assigned-lesson';
 import { type AssignedDrill, findAssignedDrill } from './assignment';
 import type { DrillWork, FirstAnswer, Submission } from './submission';
 
@@ -67,17 +68,28 @@ function gradeQuestion(question: Question, answers: readonly FirstAnswer[], name
   };
 }
 
-/** Gives one grade for each question of the present quiz. */
-export function gradeLesson(slug: string, quiz: readonly Question[], { lessons }: Submission): GradedItem {
+/** Gives one grade for each assigned question that the quiz still has, or has replaced. Other answers earn nothing. */
+export function gradeLesson(
+  assigned: AssignedLesson,
+  quiz: readonly Question[],
+  { lessons }: Submission,
+): GradedItem {
+  const { slug } = assigned;
   const { firstAnswers = [] } = lessons.find((work) => work.slug === slug) ?? {};
+  const { questions, removedCount } = findAssignedQuestions(assigned, quiz);
   return {
-    grades: quiz.map((question, i) =>
+    grades: questions.map((question, i) =>
       gradeQuestion(question, firstAnswers, `${slug}: question ${i + 1} (${question.name})`),
     ),
     retired: firstAnswers
       .filter(({ question }) => !quiz.some(({ id }) => id === question))
       .map(({ question }) => `question ${question} of ${slug}`),
-    warnings: [],
+    warnings:
+      removedCount > 0
+        ? [
+            `Left out of the maximum: ${formatCount(removedCount, 'question')} that the quiz of ${slug} no longer has.`,
+          ]
+        : [],
   };
 }
 

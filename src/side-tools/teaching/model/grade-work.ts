@@ -40,15 +40,15 @@ const listNames = (start: string, names: readonly string[]): string[] =>
 /** Says which of the assigned work a file lacks. */
 function describeMissingWork(
   submission: Submission,
-  { lessons, drills = [] }: Assignment,
+  { drills = [] }: Assignment,
+  lessons: ReadonlyMap<string, GradedItem>,
   puzzles: readonly AssignedPuzzle[],
 ): string[] {
   const missing: string[] = [];
   const untouched: string[] = [];
-  for (const slug of lessons) {
-    const work = submission.lessons.find((other) => other.slug === slug);
-    if (!work) missing.push(`lesson ${slug}`);
-    else if (work.firstAnswers.length === 0) untouched.push(`lesson ${slug}`);
+  for (const [slug, { grades, retired }] of lessons) {
+    if (!submission.lessons.some((work) => work.slug === slug)) missing.push(`lesson ${slug}`);
+    else if (retired.length === 0 && grades.every(({ isOpen }) => isOpen)) untouched.push(`lesson ${slug}`);
   }
   // A file holds only wins, so it can't tell an unsolved puzzle from an untouched one.
   for (const { id, loaded } of puzzles) {
@@ -84,8 +84,10 @@ const joinCells = (parts: readonly Pick<Grade, 'cells'>[]) =>
 export async function gradeWork(submission: Submission, assignment: Assignment, grader: Grader) {
   const { title, lessons, drills = [], retiredExercises = [] } = assignment;
   const { puzzles, removedIds } = await loadPuzzles(assignment.puzzles, grader);
-  const items: GradedItem[] = [];
-  for (const slug of lessons) items.push(gradeLesson(slug, await grader.loadQuiz(slug), submission));
+  const gradedLessons = new Map<string, GradedItem>();
+  for (const lesson of lessons)
+    gradedLessons.set(lesson.slug, gradeLesson(lesson, await grader.loadQuiz(lesson.slug), submission));
+  const items = [...gradedLessons.values()];
   for (const { id, loaded } of puzzles) items.push(gradePuzzle(id, loaded, submission));
   for (const drill of drills) items.push(gradeDrill(drill, title, submission));
 
@@ -119,7 +121,7 @@ export async function gradeWork(submission: Submission, assignment: Assignment, 
       ...(submission.assignment === title
         ? []
         : [`Made for “${submission.assignment}”, not for “${title}”.`]),
-      ...describeMissingWork(submission, assignment, puzzles),
+      ...describeMissingWork(submission, assignment, gradedLessons, puzzles),
       ...items.flatMap((item) => item.warnings),
       ...listNames('No points for retired work, because it can’t be replayed', retired),
       ...listNames('Left out of the maximum, because the course has no such puzzle', removedIds),

@@ -8,6 +8,8 @@ import { getProgressStore } from '#/web/progress';
 import { saveResponses } from '#/web/progress/question-progress';
 import { click, clickButtons, getElement, readParts } from '#/web/ui/render.fixture';
 import { listAssignedCases } from '../model/assigned-cases';
+import { assignLesson } from '../model/assigned-lesson';
+import { encodeAssignment } from '../model/assignment';
 import { browserGrader } from '../web/browser-grader';
 import { chooseFiles, download, fill, getField, WEEK_3, waitForText } from './teaching.fixture';
 
@@ -134,6 +136,30 @@ it('shows the successors of retired work as still to do, and counts them once th
   savePlay('lose-one-order', (await browserGrader.loadPuzzle('lose-one-order'))?.solution.moves ?? []);
   await waitForText('1 of 2 done. Your work earns 1 of 3 points.');
   expect(await handIn(link)).toContain('0 of 2 first answers right, 1 of 1 puzzles solved');
+});
+
+it('says which questions count, and gives no point for another', async () => {
+  const numberOf = async (id: string) =>
+    (await browserGrader.loadQuiz('cap')).findIndex((question) => question.id === id) + 1;
+  const lessons = [assignLesson('cap', ['balance', 'gone'])];
+  const link = `/assignment/${encodeAssignment({ title: 'Quiz', lessons, puzzles: [] })}`;
+  await openSite(link);
+  answerQuestion('too-slow', '140');
+  answerQuestion('balance', 'error');
+  await waitForText(
+    `The quiz no longer has 1 assigned question. In the quiz, only question ${await numberOf('balance')} counts. Done`,
+  );
+  await waitForText('Your work earns 1 of 1 point.');
+  fill('Your name', 'Ann');
+  expect(await handIn(link)).toMatch(/1 of 1 first answers right.*Left out of the maximum: 1 question/);
+  await visit(QUIZ_ONLY);
+  await waitForText(`only questions ${await numberOf('balance')} and ${await numberOf('c-and-a')} count.`);
+});
+
+it('doesn’t show a lesson as done if its list of questions is damaged', async () => {
+  await openSite('/assignment/#v=3&lessons=cap_abcdefgh&end=1');
+  await waitForText('The link doesn’t say which questions count.');
+  expect(readMain()).toMatch(/This link is damaged.*0 of 1 done/);
 });
 
 it('shows a puzzle as to do after Show me, and if its saved win no longer wins', async () => {

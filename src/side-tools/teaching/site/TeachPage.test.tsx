@@ -1,7 +1,10 @@
 // @vitest-environment happy-dom
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { openSite } from '#/web/app/site/site.fixture';
 import { click, clickButtons, readParts } from '#/web/ui/render.fixture';
+import { assignLesson } from '../model/assigned-lesson';
+import { decodeAssignment } from '../model/assignment';
+import { browserGrader } from '../web/browser-grader';
 import honest from './hand-ins/honest.json?raw';
 import lastWeek from './hand-ins/last-week.json?raw';
 import retiredPuzzle from './hand-ins/retired-puzzle.json?raw';
@@ -17,6 +20,24 @@ async function grade(files: Parameters<typeof chooseFiles>[0]): Promise<string[]
   await waitForText('with a warning.');
   return readParts('grade');
 }
+
+it('records a lesson’s questions in a new link, and offers no link without them', async () => {
+  const ids = (await browserGrader.loadQuiz('outbox')).map(({ id }) => id);
+  await openSite('/teach/');
+  click(getField('Transactional outbox'));
+  await waitForText('The link, with 1 lesson');
+  expect(decodeAssignment(getField('The assignment’s link').value)).toMatchObject({
+    lessons: [assignLesson('outbox', ids)],
+    isDamaged: false,
+  });
+  const loadQuiz = vi.spyOn(browserGrader, 'loadQuiz').mockRejectedValue(new Error('Offline.'));
+  onTestFinished(() => loadQuiz.mockRestore());
+  click(getField('Unknown outcomes'));
+  await waitForText('The questions didn’t load.');
+  expect(getField('The assignment’s link').value).toBe('');
+  click(getField('Unknown outcomes'));
+  await waitForText('The link, with 1 lesson');
+});
 
 it('gives no point for another title’s cases or a retired puzzle, and lists both', async () => {
   const rows = await grade({ 'a.json': honest, 'b.json': lastWeek, 'c.json': retiredPuzzle });
@@ -60,6 +81,7 @@ it('keeps the files while the link is corrected, and never shows grades for anot
 it('keeps a pasted link and its grades while another assignment is made', async () => {
   const rows = await grade({ 'a.json': honest });
   click(getField('Transactional outbox'));
+  await waitForText('The link, with 1 lesson');
   expect(getField('The assignment’s link').value).toBe(WEEK_3);
   expect(readParts('grade')).toEqual(rows);
 });

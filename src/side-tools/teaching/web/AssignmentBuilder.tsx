@@ -10,6 +10,7 @@ import { Checkbox, CopyButton, Disclosure, NumberField, Select, TextField, useEn
 import {
   type AssignedDrill,
   type Assignment,
+  type CourseItems,
   encodeAssignment,
   ITEM_KINDS,
   type ItemKind,
@@ -18,18 +19,22 @@ import {
 } from '../model/assignment';
 import { courseItems, formatItemCounts } from './course-items';
 import styles from './Teach.module.css';
+import { useAssignedLessons } from './use-assigned-lessons';
 
-const emptyAssignment: Assignment = { title: '', lessons: [], puzzles: [] };
+/** What the teacher has chosen. Its lessons are slugs, because their questions have to be loaded. */
+type Draft = Omit<Assignment, 'lessons'> & CourseItems;
+
+const emptyDraft: Draft = { title: '', lessons: [], puzzles: [] };
 
 /** Adds or removes an item, keeping the course's order. A lesson takes its required puzzles with it. */
-function choose(assignment: Assignment, kind: ItemKind, slug: string, isChosen: boolean): Assignment {
+function choose(draft: Draft, kind: ItemKind, slug: string, isChosen: boolean): Draft {
   const update = (list: ItemKind, changed: readonly string[]) =>
-    courseItems[list].filter((item) => (changed.includes(item) ? isChosen : assignment[list].includes(item)));
+    courseItems[list].filter((item) => (changed.includes(item) ? isChosen : draft[list].includes(item)));
   const puzzleIds =
     kind === 'lessons'
       ? puzzles.filter(({ lesson, isOptional }) => lesson === slug && !isOptional).map(({ id }) => id)
       : [];
-  return { ...assignment, puzzles: update('puzzles', puzzleIds), [kind]: update(kind, [slug]) };
+  return { ...draft, puzzles: update('puzzles', puzzleIds), [kind]: update(kind, [slug]) };
 }
 
 const LEVEL_OPTIONS = LEVELS.map((level) => ({ value: String(level), label: `Level ${level}` }));
@@ -71,33 +76,42 @@ function DrillChoice({ drill: { id, version, title }, assigned, onChange }: Dril
   );
 }
 
-/** @param onLinkChange Gets the link, or an empty string while nothing is chosen. */
+/** @param onLinkChange Gets the link, or an empty string while nothing is chosen, or questions are loading. */
 export function AssignmentBuilder({ onLinkChange }: { onLinkChange: (link: string) => void }) {
   const { path } = useRouteContext();
-  const [assignment, setAssignment] = useState(emptyAssignment);
-  const restored = useEntrySnapshot(() => assignment);
+  const [draft, setDraft] = useState(emptyDraft);
+  const restored = useEntrySnapshot(() => draft);
   useEffect(() => {
-    if (restored) setAssignment(restored);
+    if (restored) setDraft(restored);
   }, [restored]);
-  const to = `/assignment/${encodeAssignment(assignment)}`;
-  const { drills = [] } = assignment;
-  const isEmpty = drills.length === 0 && ITEM_KINDS.every((kind) => assignment[kind].length === 0);
-  const link = isEmpty ? '' : new URL(hrefTo(path, to), location.href).href;
+  const { lessons: assignedLessons, hasFailed } = useAssignedLessons(draft.lessons);
+  const { drills = [] } = draft;
+  const isEmpty = drills.length === 0 && ITEM_KINDS.every((kind) => draft[kind].length === 0);
+  const assignment = isEmpty || !assignedLessons ? null : { ...draft, lessons: assignedLessons };
+  const to = assignment ? `/assignment/${encodeAssignment(assignment)}` : '';
+  const link = to && new URL(hrefTo(path, to), location.href).href;
   useEffect(() => onLinkChange(link), [link, onLinkChange]);
 
   const findChosen = (id: string) => drills.find((drill) => drill.id === id);
   const chooseDrill = (changedId: string, assigned: AssignedDrill | undefined) =>
-    setAssignment({
-      ...assignment,
+    setDraft({
+      ...draft,
       drills: DRILLS.flatMap(({ id }) => (id === changedId ? assigned : findChosen(id)) ?? []),
     });
+
+  function describeMissingLink(): string {
+    if (isEmpty) return 'The link appears here when you have chosen a lesson, a puzzle or an exercise.';
+    return hasFailed
+      ? 'The questions didn’t load. Check your connection, and reload the page.'
+      : 'Loading the questions…';
+  }
 
   const renderChoice = (kind: ItemKind, slug: string, label: string) => (
     <Checkbox
       key={`${kind} ${slug}`}
       label={label}
-      checked={assignment[kind].includes(slug)}
-      onChange={(isChecked) => setAssignment(choose(assignment, kind, slug, isChecked))}
+      checked={draft[kind].includes(slug)}
+      onChange={(isChecked) => setDraft(choose(draft, kind, slug, isChecked))}
     />
   );
 
@@ -107,10 +121,10 @@ export function AssignmentBuilder({ onLinkChange }: { onLinkChange: (link: strin
         label="Title"
         placeholder="Week 3: replication"
         maxLength={MAX_TITLE_LENGTH}
-        value={assignment.title}
-        onChange={(title) => setAssignment((latest) => ({ ...latest, title }))}
+        value={draft.title}
+        onChange={(title) => setDraft((latest) => ({ ...latest, title }))}
       />
-      <Disclosure summary={`Choose lessons (${assignment.lessons.length} chosen)`}>
+      <Disclosure summary={`Choose lessons (${draft.lessons.length} chosen)`}>
         <div className={styles.choices}>
           {parts.map((part) => (
             <fieldset key={part.title}>
@@ -120,7 +134,7 @@ export function AssignmentBuilder({ onLinkChange }: { onLinkChange: (link: strin
           ))}
         </div>
       </Disclosure>
-      <Disclosure summary={`Choose puzzles (${assignment.puzzles.length} chosen)`}>
+      <Disclosure summary={`Choose puzzles (${draft.puzzles.length} chosen)`}>
         <div className={styles.choices}>
           {puzzles.map(({ id, lesson, title, concept, difficulty }) =>
             renderChoice(
@@ -141,8 +155,8 @@ export function AssignmentBuilder({ onLinkChange }: { onLinkChange: (link: strin
           />
         ))}
       </Disclosure>
-      {isEmpty ? (
-        <p>The link appears here when you have chosen a lesson, a puzzle or an exercise.</p>
+      {!assignment ? (
+        <p role="status">{describeMissingLink()}</p>
       ) : (
         <>
           <TextField label={`The link, with ${formatItemCounts(assignment)}`} value={link} readOnly mono />

@@ -124,7 +124,7 @@ function Work({ hash, assignment, progress }: WorkProps) {
   const items = useMemo(() => listStudentItems(assignment, hash), [assignment, hash]);
   const statuses = useStatuses(items, assignment, progress);
   const checked = items.flatMap(({ path }) => statuses.get(path) ?? []);
-  const unknown = listUnknownItems({ ...assignment, puzzles: [] }, courseItems);
+  const unknown = listUnknownItems(assignment, courseItems);
   const removedPuzzles = assignment.puzzles.filter((id) => !findCurrent(puzzles, id));
   return (
     <>

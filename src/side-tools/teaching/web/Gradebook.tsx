@@ -95,7 +95,7 @@ export function Gradebook({ link, onLinkChange }: Props) {
         name={LINK_FIELD}
         hint={
           typeof assignment === 'string'
-            ? 'The link that your students got. If you have lost it, choose the same work above.'
+            ? 'The link that your students got. If you have lost it, ask a student, because a new link may have other questions.'
             : `${assignment.title}: ${formatItemCounts(assignment)}${assignment.retiredExercises ? '. Its coding exercises are retired, and don’t count.' : ''}`
         }
         error={linkError || undefined}

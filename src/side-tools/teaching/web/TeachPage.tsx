@@ -39,7 +39,7 @@ export function TeachPage() {
       <p>
         An assignment is a link. Students open it, do the work in their browser, and download one file with
         their name. They hand it in by email or through your course platform. Keep the link, because you need
-        it for grading.
+        it for grading. It records the questions of each quiz, so questions that we add later don’t count.
       </p>
       <p>
         Quizzes and puzzles are the same for everyone. The <Link to="/practice/#exercises">exercises</Link> on

@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import { isUnaided } from '#/course/puzzles/solution';
 import { FakeBrowser } from '#/web/progress/fake-browser.fixture';
 import { emptyLessonProgress, emptyProgress, restartQuiz } from '#/web/progress/progress';
-import { saveResponses } from '#/web/progress/question-progress';
+import { saveResponses, saveRetry } from '#/web/progress/question-progress';
+import { assignLesson } from '../model/assigned-lesson';
 import { createSubmission } from './create-submission';
 
 const answer = (option: string, isFirstAttemptCorrect: boolean, lesson = emptyLessonProgress) =>
@@ -14,11 +15,12 @@ const answer = (option: string, isFirstAttemptCorrect: boolean, lesson = emptyLe
     '2026-03-09',
   );
 
-it('hands in the answer from before a quiz was started again', () => {
-  const restarted = restartQuiz(answer('a', false));
+it('hands in the answer from before a retry, and before the quiz was started again', () => {
+  const retried = saveRetry(answer('a', false), 'q/1', { responses: ['b'], hints: 0, isFinished: true });
+  const restarted = restartQuiz(retried);
   const progress = { ...emptyProgress, lessons: { cap: answer('b', true, restarted) } };
   const { lessons } = createSubmission(
-    { title: 'Week 1', lessons: ['cap'], puzzles: [] },
+    { title: 'Week 1', lessons: [assignLesson('cap', ['q'])], puzzles: [] },
     { student: 'Ann' },
     progress,
   );

@@ -21,7 +21,10 @@ export function listOtherNames(progress: Progress, student: string): string[] {
   return [...bySpelling.values()];
 }
 
-/** Collects a student's work on an assignment, and nothing else from their progress. */
+/**
+ * Collects a student's work on an assignment's lessons, puzzles and drills, and nothing else from their progress. It
+ * has all first answers of a lesson, because only the grader knows which questions have replaced the assigned ones.
+ */
 export function createSubmission(
   assignment: Assignment,
   identity: Pick<Submission, 'student' | 'studentId'>,
@@ -35,7 +38,7 @@ export function createSubmission(
     earlierNames: listOtherNames(progress, identity.student),
     createdAt: new Date().toISOString(),
     assignment: assignment.title,
-    lessons: assignment.lessons.map((slug) => {
+    lessons: assignment.lessons.map(({ slug }) => {
       const lesson = getLessonProgress(progress, slug);
       const firstAnswers = Object.entries(lesson.firstAnswers).map(([question, first]) => {
         return {

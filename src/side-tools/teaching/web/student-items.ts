@@ -3,9 +3,11 @@
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
 import { findCurrent } from '#/course/grading/successors';
-import { formatCount } from '#/engine/text';
+import type { Question } from '#/course/schema/quiz';
+import { formatCount, formatList } from '#/engine/text';
 import { getPuzzleProgress, type Progress } from '#/web/progress';
-import { type Assignment, findAssignedDrill } from '../model/assignment';
+import { type AssignedLesson, findAssignedQuestions } from '../model/assigned-lesson';
+import { type Assignment, findAssignedDrill, hasQuestions } from '../model/assignment';
 import type { GradedItem } from '../model/grade-item';
 import type { Submission } from '../model/submission';
 import { DRILL_PARAMETER } from './AssignedCases';
@@ -41,6 +43,29 @@ const toStatus = ({ grades }: GradedItem, text: string): ItemStatus => ({
   maxScore: grades.length,
 });
 
+const UNREADABLE_STATUS: ItemStatus = {
+  text: 'The link doesn’t say which questions count. Ask your teacher for the whole link.',
+  isDone: false,
+  score: 0,
+  maxScore: 0,
+};
+
+/** Says which questions count, by their numbers in today's quiz, unless the quiz is just as it was assigned. */
+function describeQuestions(assigned: AssignedLesson, quiz: readonly Question[]): string[] {
+  const { questions, removedCount } = findAssignedQuestions(assigned, quiz);
+  const numbers = quiz.flatMap((question, i) => (questions.includes(question) ? String(i + 1) : []));
+  const sentences: string[] = [];
+  if (removedCount > 0)
+    sentences.push(`The quiz no longer has ${formatCount(removedCount, 'assigned question')}.`);
+  if (numbers.length > 0 && numbers.length < quiz.length)
+    sentences.push(
+      numbers.length === 1
+        ? `In the quiz, only question ${numbers[0]} counts.`
+        : `In the quiz, only questions ${formatList(numbers)} count.`,
+    );
+  return sentences;
+}
+
 function describeAnswers({ grades, retired }: GradedItem, noun: string): string {
   const openCount = grades.filter(({ isOpen }) => isOpen).length;
   const left = openCount === 0 ? 'Done' : `Left to do: ${openCount} of ${formatCount(grades.length, noun)}`;
@@ -62,20 +87,23 @@ function describePuzzle({ grades, retired }: GradedItem, progress: Progress, id:
  * @param hash The fragment that `assignment` is from.
  */
 export function listStudentItems(assignment: Assignment, hash: string): StudentItem[] {
-  const lessonItems = assignment.lessons
-    .flatMap((slug) => lessons.find((lesson) => lesson.slug === slug) ?? [])
-    .map(
-      ({ slug, term }): StudentItem => ({
-        path: `/learn/${slug}/`,
-        kind: 'Lesson',
-        title: term,
-        async check(submission) {
-          const { loadQuiz, gradeLesson } = await importGrader();
-          const graded = gradeLesson(slug, await loadQuiz(slug), submission);
-          return toStatus(graded, describeAnswers(graded, 'question'));
-        },
-      }),
-    );
+  const lessonItems = assignment.lessons.flatMap((assigned): StudentItem | [] => {
+    const lesson = lessons.find(({ slug }) => slug === assigned.slug);
+    if (!lesson) return [];
+    return {
+      path: `/learn/${lesson.slug}/`,
+      kind: 'Lesson',
+      title: lesson.term,
+      async check(submission) {
+        if (!hasQuestions(assigned)) return UNREADABLE_STATUS;
+        const { loadQuiz, gradeLesson } = await importGrader();
+        const quiz = await loadQuiz(lesson.slug);
+        const graded = gradeLesson(assigned, quiz, submission);
+        const sentences = [...describeQuestions(assigned, quiz), describeAnswers(graded, 'question')];
+        return toStatus(graded, sentences.join(' '));
+      },
+    };
+  });
   const puzzleItems = Array.from(
     new Set(assignment.puzzles.flatMap((id) => findCurrent(puzzles, id) ?? [])),
     ({ id, title }): StudentItem => ({

@@ -5,7 +5,7 @@ import { getProgressStore, saveVisit, useSetting } from '#/web/progress/use-prog
 import { Link } from '#/web/router';
 import styles from './AssignmentLink.module.css';
 
-/** @param hash The fragment of the assignment's link, such as `#v=2&title=Week&lessons=cap.pacelc&end=1`. @sideTools */
+/** @param hash The fragment of the assignment's link, such as `#v=3&title=Week&puzzles=overdraw.majority&end=1`. @sideTools */
 export function rememberAssignment(hash: string): void {
   void saveVisit(() => getProgressStore().setSetting('assignment', hash));
 }
@@ -22,7 +22,12 @@ export function AssignmentLink({ kind, slug, replaces = [] }: Props) {
   const hash = useSetting('assignment') ?? '';
   const [address] = findSideTool('teaching')?.otherAddresses ?? [];
   const fields = new URLSearchParams(hash.slice(1).replaceAll('&amp;', '&'));
-  const ids = fields.get(kind)?.split('.') ?? [];
+  // A lesson's slug is followed by `_` and its questions.
+  const ids =
+    fields
+      .get(kind)
+      ?.replace(/_[^.]*/g, '')
+      .split('.') ?? [];
   if (!address || !ids.some((id) => id === slug || replaces.includes(id))) return null;
   return (
     <Link
