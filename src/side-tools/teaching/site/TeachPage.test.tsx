@@ -26,15 +26,18 @@ it('records a lesson’s questions in a new link, and offers no link without the
   await openSite('/teach/');
   click(getField('Transactional outbox'));
   await waitForText('The link, with 1 lesson');
-  expect(decodeAssignment(getField('The assignment’s link').value)).toMatchObject({
-    lessons: [assignLesson('outbox', ids)],
-    isDamaged: false,
-  });
+  const readLink = () => getField('The assignment’s link').value;
+  await expect
+    .poll(() => decodeAssignment(readLink()))
+    .toMatchObject({
+      lessons: [assignLesson('outbox', ids)],
+      isDamaged: false,
+    });
   const loadQuiz = vi.spyOn(browserGrader, 'loadQuiz').mockRejectedValue(new Error('Offline.'));
   onTestFinished(() => loadQuiz.mockRestore());
   click(getField('Unknown outcomes'));
   await waitForText('The questions didn’t load.');
-  expect(getField('The assignment’s link').value).toBe('');
+  await expect.poll(readLink).toBe('');
   click(getField('Unknown outcomes'));
   await waitForText('The link, with 1 lesson');
 });
