@@ -90,6 +90,35 @@ function createUnsimulatedRow(system: System, fault: Fault | null): Row {
   return { fault, seed: 1, verdict, loads, measures: null, tally: null, shock: null, reasons: [], runs: [] };
 }
 
+type RunListener = (run: FaultRun, measures: Measures) => void;
+
+/**
+ * Makes one run, and returns only its numbers and reasons. A generator keeps its variables while it waits, so with this
+ * inside `simulateSeeds`, a whole simulation would stay alive for the last seed and for each slowdown.
+ * @param worst The row so far. The run is explained only if it is worse, and then replaces it.
+ * @returns Null if the run is too large.
+ */
+function simulateSeed(
+  system: System,
+  seed: number,
+  baseline: Baseline | null,
+  worst: Row,
+  onRun: RunListener | undefined,
+) {
+  const faultRun = runFault(system, worst.fault, seed, baseline, { pool });
+  if (!faultRun) return null;
+  const measures = measureRun(faultRun, baseline);
+  const verdict = judge(system, worst.fault, measures);
+  onRun?.(faultRun, measures);
+  const isWorse = !worst.measures || verdict.severity > worst.verdict.severity;
+  return {
+    measures,
+    verdict,
+    isLarge: faultRun.run.requests.length > LARGE_RUN_COUNT,
+    worst: isWorse ? { ...worst, seed, verdict, measures, reasons: explainRun(faultRun, measures) } : worst,
+  };
+}
+
 /**
  * Yields a row without its shock after each seed that it needs. The last one is final.
  * @param baseline Null for the row without a fault, and for all others if that couldn't be simulated.
@@ -99,7 +128,7 @@ function* simulateSeeds(
   system: System,
   fault: Fault | null,
   baseline: Baseline | null,
-  onRun?: (run: FaultRun, measures: Measures) => void,
+  onRun?: RunListener,
 ): Generator<Row> {
   let worst = createUnsimulatedRow(system, fault);
   if (fault ? !baseline : !isSimulated(system)) return yield worst;
@@ -109,20 +138,16 @@ function* simulateSeeds(
   let tally: Tally | null = null;
   let isUncertain = false;
   for (const seed of SEEDS) {
-    const faultRun = runFault(system, fault, seed, baseline, { pool });
-    if (!faultRun) {
+    const result = simulateSeed(system, seed, baseline, worst, onRun);
+    if (!result) {
       // What an earlier seed has shown stays true, unless it was green.
       if (!tally || worst.verdict.tone === 'fine') yield createUnsimulatedRow(system, fault);
       return;
     }
-    const measures = measureRun(faultRun, baseline);
-    const verdict = judge(system, fault, measures);
-    onRun?.(faultRun, measures);
+    const { measures, verdict, isLarge } = result;
+    worst = result.worst;
     tally = tally ? addTallies(tally, measures.tally) : measures.tally;
     runs.push({ fault, seed, verdict, faultS: measures.faultS, runS: measures.runS });
-    if (!worst.measures || verdict.severity > worst.verdict.severity)
-      worst = { ...worst, seed, verdict, measures, reasons: explainRun(faultRun, measures) };
-    const isLarge = faultRun.run.requests.length > LARGE_RUN_COUNT;
     const qualified = qualifyVerdict(system, fault, worst.verdict, { loads, tally, failsAnyway });
     yield { ...worst, verdict: qualified, tally, runs: [...runs] };
     if (verdict.tone === 'harm' && isLarge) return;

@@ -4,10 +4,11 @@ import { type HistoryEvent, type NodeId, type Simulation, SimulationError } from
 import { ms, second } from '#/engine/units';
 import type { Fault } from '../fault';
 import { createSimulation, MAX_EVENTS } from '../protocol';
-import { getIndexInSeries, getSeries } from '../protocol/attempts';
+import { getIndexInSeries, getSeries, listReplicas } from '../protocol/attempts';
 import { type Ending, type Reply, type Request, type Tracer, USER_CALL } from '../protocol/types';
 import { type Call, getPart, listCallsFor, type RequestKind, type System } from '../system';
 import { listSkippedChanges } from './damage';
+import { createDestination, type Destination, type PackedSpan } from './packed-span';
 import { SpanPool } from './span-pool';
 import {
   collectMissing,
@@ -41,6 +42,7 @@ interface PartLog {
 interface Route {
   readonly call: Call | null;
   readonly target: PartLog;
+  readonly destination: Destination;
   readonly isDelivery: boolean;
   readonly isRequired: boolean;
   /** By the index of a kind: whether it changes data, or leads to a call that does. */
@@ -64,7 +66,7 @@ export class Recorder implements Run, Tracer {
   private readonly simulation: Simulation;
   private readonly endFault: (atS: number) => void;
   private readonly startShock: (atS: number) => void;
-  private readonly spansBySeries: Span[][] = [];
+  private readonly spansBySeries: PackedSpan[][] = [];
   private readonly logs = new Map<string, PartLog>();
   /** By the index of a call, and of a kind. */
   private readonly callRoutes: readonly Route[];
@@ -99,6 +101,7 @@ export class Recorder implements Run, Tracer {
       return {
         call,
         target: this.getLog(to),
+        destination: createDestination({ call, part: to, isDelivery }, listReplicas(getPart(system, to))),
         isDelivery,
         isRequired: !isDelivery && !call?.isOptional,
         leadsToChange: system.kinds.map(
@@ -176,8 +179,8 @@ export class Recorder implements Run, Tracer {
     return this.getLog(part).waiting + longest;
   }
 
-  private getSpan(ref: number): Span {
-    return (this.spansBySeries[getSeries(ref)] as Span[])[getIndexInSeries(ref)] as Span;
+  private getSpan(ref: number): PackedSpan {
+    return (this.spansBySeries[getSeries(ref)] as PackedSpan[])[getIndexInSeries(ref)] as PackedSpan;
   }
 
   private getDelivery(call: Call | null): Route {
@@ -200,12 +203,10 @@ export class Recorder implements Run, Tracer {
     const parent = call && this.getSpan(parentRef);
     if (!parent && attempt === 1) this.requests.push(this.pool.takeRequest(kind, atUs));
     const request = parent?.request ?? (this.requests[parentRef] as UserRequest);
-    const span = this.pool.takeSpan(request, parent, atUs);
-    span.call = call;
-    span.part = target.id;
-    span.isRetry = attempt > 1 || (!isDelivery && parent?.isRetry === true);
-    span.isDelivery = isDelivery;
-    span.isNeeded = parent === null || (parent.isNeeded && route.isRequired);
+    const span = this.pool.takeSpan(parent ?? request, route.destination, atUs);
+    const isRetry = attempt > 1 || (!isDelivery && parent?.isRetry === true);
+    const isNeeded = parent === null || (parent.isNeeded && route.isRequired);
+    span.setFlags(isRetry, isNeeded);
     const first = parent ? parent.firstChild : request.firstTry;
     // After a crash, a queue delivers its unconfirmed messages as if for the first time.
     if (attempt > 1 || (isDelivery && first && listFrom(first).some((other) => other.call === call)))
@@ -215,27 +216,27 @@ export class Recorder implements Run, Tracer {
     else if (parent) parent.firstChild = span;
     else request.firstTry = span;
     if (getIndexInSeries(ref) === 0) this.spansBySeries[getSeries(ref)] = [span];
-    else (this.spansBySeries[getSeries(ref)] as Span[]).push(span);
+    else (this.spansBySeries[getSeries(ref)] as PackedSpan[]).push(span);
     target.attempts.push(span);
   }
 
   onQueued(ref: number, node: NodeId): void {
     const span = this.getSpan(ref);
-    span.node = node;
+    span.arriveAt(node);
     this.getLog(span.part).waiting++;
   }
 
   onStarted(ref: number, node: NodeId): void {
     const span = this.getSpan(ref);
     if (span.node !== null) this.getLog(span.part).waiting--;
-    span.node = node;
+    span.arriveAt(node);
     span.startedUs = this.nowUs;
     if (span.isDelivery) this.getDelivery(span.call).running.push(span);
   }
 
   onReplied(ref: number, node: NodeId, reply: Reply): void {
     const span = this.getSpan(ref);
-    span.node = node;
+    span.arriveAt(node);
     span.doneUs = this.nowUs;
     span.reply = reply;
     if (reply !== 'answer') return;

@@ -1,4 +1,5 @@
-import { NEVER, type Run, type Span, type UserRequest } from './spans';
+import { type Destination, PackedSpan } from './packed-span';
+import { NEVER, type Run, type UserRequest } from './spans';
 
 type Mutable<T> = { -readonly [Key in keyof T]: T[Key] };
 
@@ -15,31 +16,12 @@ const createRequest = (): UserRequest => ({
   missing: NONE,
 });
 
-const createSpan = (request: UserRequest): Span => ({
-  request,
-  parent: null,
-  call: null,
-  part: '',
-  isRetry: false,
-  isDelivery: false,
-  isNeeded: false,
-  firstChild: null,
-  next: null,
-  node: null,
-  sentUs: 0,
-  startedUs: NEVER,
-  doneUs: NEVER,
-  reply: null,
-  endedUs: NEVER,
-  ending: null,
-});
-
 /**
  * The objects of one run, which the next run overwrites. A table's runs have millions of spans, and each lives just
  * long enough for the garbage collector to copy it twice, and to let the heap grow to several times one run's size.
  */
 export class SpanPool {
-  private readonly spans: Mutable<Span>[] = [];
+  private readonly spans: PackedSpan[] = [];
   private readonly requests: Mutable<UserRequest>[] = [];
   /**
    * The run that has them now. While one run is alive, V8 also keeps its optimized code for the simulator and the
@@ -70,21 +52,9 @@ export class SpanPool {
     return request;
   }
 
-  /** Returns the span of an attempt that was just sent. The caller sets its call, its part and its flags. */
-  takeSpan(request: UserRequest, parent: Span | null, sentUs: number): Mutable<Span> {
-    if (this.spanCount === this.spans.length) this.spans.push(createSpan(request));
-    const span = this.spans[this.spanCount++] as Mutable<Span>;
-    span.request = request;
-    span.parent = parent;
-    span.firstChild = null;
-    span.next = null;
-    span.node = null;
-    span.sentUs = sentUs;
-    span.startedUs = NEVER;
-    span.doneUs = NEVER;
-    span.reply = null;
-    span.endedUs = NEVER;
-    span.ending = null;
-    return span;
+  /** Returns the span of an attempt that was just sent. The caller sets its flags. */
+  takeSpan(origin: PackedSpan | UserRequest, destination: Destination, sentUs: number): PackedSpan {
+    if (this.spanCount === this.spans.length) this.spans.push(new PackedSpan(origin, destination));
+    return (this.spans[this.spanCount++] as PackedSpan).reset(origin, destination, sentUs);
   }
 }

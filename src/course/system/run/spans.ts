@@ -29,7 +29,7 @@ export interface Span {
   /** The next attempt of the same job, or the user's next try. */
   next: Span | null;
   /** The replica at which it arrived, if it did. */
-  node: NodeId | null;
+  readonly node: NodeId | null;
   readonly sentUs: number;
   startedUs: number;
   /** When the job ended, with `reply`. It goes on even if its caller has stopped waiting. */
