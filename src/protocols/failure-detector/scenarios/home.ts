@@ -21,7 +21,7 @@ export default {
   name: 'home',
   title: 'Are you there?',
   summary:
-    'A asks B whether it is there, and stops waiting after 300 ms. Messages take 75 ms each way, and B needs 10 ms to answer.',
+    'Server A asks server B whether it is there, and stops waiting after 300 ms. Messages take 75 ms each way, and B needs 10 ms to answer.',
   seed: 7,
   nodes: [
     { id: 'A', role: 'monitor' },

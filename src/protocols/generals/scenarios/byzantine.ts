@@ -24,7 +24,7 @@ export default defineScenario({
   name: 'byzantine',
   title: 'To pay, or not to pay',
   summary:
-    'Server A decides whether a bank pays Nora, and tells servers B and C. Then B and C tell each other what A told them. A says “pay” to B, and “don’t pay” to C. A fourth server can join. Messages take 10 to 12 ms. A message that doesn’t arrive in time counts as “don’t pay”.',
+    'Server A decides whether a bank pays Nora, and tells servers B and C. Then B and C tell each other what A told them. Server A says “pay” to B, and “don’t pay” to C. A fourth server can join. Messages take 10 to 12 ms. A message that doesn’t arrive in time counts as “don’t pay”.',
   seed: 1,
   scene: 'generals',
   playbackUsPerSecond: 5.5 * ms,
@@ -65,7 +65,7 @@ export default defineScenario({
       default: false,
     }),
     toggle('signed', 'Signatures', param('signed'), {
-      help: 'A signs what it says, and nobody else can sign for A.',
+      help: 'Server A signs what it says, and nobody else can sign for A.',
       default: false,
     }),
     slider(

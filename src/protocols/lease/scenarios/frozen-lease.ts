@@ -29,7 +29,7 @@ export default defineScenario({
   term: 'Leases and fencing tokens',
   title: 'The last table, and two servers',
   summary:
-    'Server A gets the lock for 3 s, and reads that the last table is free. Then it freezes for 5 s. The lock service gives the lock to server B, which books the table for Bob. A wakes up, and books the table for Nora. Messages take 5 ms.',
+    'Server A gets the lock for 3 s, and reads that the last table is free. Then it freezes for 5 s. The lock service gives the lock to server B, which books the table for Bob. Server A wakes up, and books the table for Nora. Messages take 5 ms.',
   seed: 1,
   scene: 'lock',
   playbackUsPerSecond: 8 * ms,

@@ -197,7 +197,7 @@ function listRequestClaims(run: RecordedRun, op: OperationRecord, all: readonly 
     [/its update (?:came too late|hadn’t arrived)/, expectUpdate('late')],
     [/it was overwritten, because the last writer wins/, expectUpdate('delivered')],
     [
-      /The copy lacked (?:\d+ payments\. The last was )?(\w+)’s (withdrawal|deposit):/,
+      /The copy lacked (?:\d+ changes\. The last was )?(\w+)’s (withdrawal|deposit):/,
       (name, noun) => {
         const earlier = extractOperations(trace).filter((other) => {
           const { entry, receipt } = findSaved(trace, other) ?? {};

@@ -71,7 +71,7 @@ function explainLocalAnswer(decision: Decision): Explanation {
   const missed =
     count === 1
       ? namePayment(payment.request)
-      : `${count} payments. The last was ${namePayment(payment.request)}`;
+      : `${count} changes. The last was ${namePayment(payment.request)}`;
   const truth = isWrong(decision)
     ? `The account really had ${formatDollars(booking.trueBalance)}.`
     : 'The answer was right only by luck.';
@@ -151,7 +151,7 @@ export function explainOverwrite(facts: {
   const { gap, trueBalance, winner, entry } = facts;
   const balance = formatDollars(winner.receipt.balance);
   const lost =
-    gap.count === 1 && gap.last ? namePayment(gap.last.request) : formatCount(gap.count, 'payment');
+    gap.count === 1 && gap.last ? namePayment(gap.last.request) : formatCount(gap.count, 'change');
   const sum =
     trueBalance === winner.receipt.balance
       ? 'Only by luck do they cancel out.'

@@ -30,7 +30,7 @@ export default defineScenario({
   name: 'linearizability',
   title: 'One value, two copies',
   summary:
-    'A and B each keep a copy of one value, 0 at first. Alice writes 1 through A, which answers at once and then sends an update to B. Bob reads through B. The update takes 80 ms.',
+    'Replicas A and B each keep a copy of one value, 0 at first. Alice writes 1 through A, which answers at once and then sends an update to B. Bob reads through B. The update takes 80 ms.',
   seed: 1,
   scene: 'lamp',
   playbackUsPerSecond: 28 * ms,

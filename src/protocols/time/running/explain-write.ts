@@ -65,7 +65,7 @@ function describeReversal(older: StampedWrite, newer: StampedWrite): string {
       getStamp(older) === getStamp(newer)
         ? `${getStamp(newer)} too, and ${first} wins a tie`
         : `only ${getStamp(newer)}`;
-    return `${last} hadn’t heard of ${formatCell(older.cell)}, because ${first}’s update ${cause}. So ${last} gave the newer ${quote(newer)} ${version}.`;
+    return `Replica ${last} hadn’t heard of ${formatCell(older.cell)}, because ${first}’s update ${cause}. So ${last} gave the newer ${quote(newer)} ${version}.`;
   }
   const gap = formatDuration(getStampedUs(newer) - getStampedUs(older));
   const cause =
@@ -111,21 +111,21 @@ function explainLoss(write: LoggedWrite, loser: StampedWrite, loss: Comparison):
 function describeStamp(write: StampedWrite, met: StampedWrite | undefined): string {
   const replica = getReplica(write);
   if (!isCounted(write))
-    return `${describeClock(write)}, and gave ${quote(write)} the timestamp ${getStamp(write)}.`;
-  return `${replica} had ${met ? formatCell(met.cell) : 'nothing'}, so it gave ${quote(write)} ${getStamp(write)}.`;
+    return `Replica ${describeClock(write)}, and gave ${quote(write)} the timestamp ${getStamp(write)}.`;
+  return `Replica ${replica} had ${met ? formatCell(met.cell) : 'nothing'}, so it gave ${quote(write)} ${getStamp(write)}.`;
 }
 
 /** Says what the other replica did with a write that wasn't ignored. */
 function describeArrival({ message, incoming, stored, isReplaced }: Comparison): string {
   const replica = message.sent.to;
-  if (!stored) return `${replica} saved it too.`;
+  if (!stored) return `Replica ${replica} saved it too.`;
   const isNewest = isOlder(stored, incoming);
   const other = `${isNewest ? 'the older' : 'Ann’s newer'} ${formatCell(stored.cell)}`;
   const winner = getReplica(isReplaced ? incoming : stored);
   const tie = getStamp(stored) === getStamp(incoming) ? `, only because ${winner} wins a tie` : '';
   if (isReplaced) return `At ${replica}, it replaced ${other}${tie}.`;
   const luck = isNewest ? ', but by luck both say the same' : '';
-  return `${replica} kept ${other}${tie}${luck}.`;
+  return `Replica ${replica} kept ${other}${tie}${luck}.`;
 }
 
 function explainSuccess(write: LoggedWrite, stamped: StampedWrite, arrival: Comparison): Explanation {
@@ -137,7 +137,7 @@ function explainSuccess(write: LoggedWrite, stamped: StampedWrite, arrival: Comp
   const isOrdinary = !isResent && isReplaced && stored === write.met;
   const aside =
     isOrdinary && isCounted(stamped) && getClockOffsetUs(stamped) !== 0
-      ? ` ${describeClock(stamped)}, but versions don’t use a clock.`
+      ? ` Replica ${describeClock(stamped)}, but versions don’t use a clock.`
       : '';
   const isDrawn = entry.at - write.invoked.at <= MAX_DRAWN_US;
   const kept = isReplaced || !stored ? stamped : stored;
@@ -156,7 +156,7 @@ function explainSingleCopy(write: LoggedWrite, stamped: StampedWrite): Explanati
   const { update, request, reply } = stamped;
   const replica = getReplica(stamped);
   return {
-    text: `${replica} saved ${formatCell(stamped.cell)}, and Ann heard “done”. But ${replica}’s update ${describeMiss(update)}. So it didn’t bring this write to ${update.sent.to}, and the replicas were out of sync.`,
+    text: `Replica ${replica} saved ${formatCell(stamped.cell)}, and Ann heard “done”. But ${replica}’s update ${describeMiss(update)}. So it didn’t bring this write to ${update.sent.to}, and the replicas were out of sync.`,
     entries: listEntries([request, reply, update]),
     marks: [...markCopies(write), markStamp(stamped)],
   };
@@ -167,7 +167,7 @@ function explainRejection(write: LoggedWrite, request: LoggedMessage, met: Stamp
   const replica = getReplica(met);
   const isDrawn = request.sent.at - met.request.sent.at <= MAX_DRAWN_US;
   return {
-    text: `${replica} had saved Ann’s earlier ${formatCell(met.cell)}, but its “done” ${describeMiss(met.reply)}. So this “${write.invoked.value}” was based on v${latestTimestamp.c}, and ${replica} rejected it. It wasn’t ignored silently: Ann knows, and can try again.`,
+    text: `Replica ${replica} had saved Ann’s earlier ${formatCell(met.cell)}, but its “done” ${describeMiss(met.reply)}. So this “${write.invoked.value}” was based on v${latestTimestamp.c}, and ${replica} rejected it. It wasn’t ignored silently: Ann knows, and can try again.`,
     entries: listEntries([...(isDrawn ? [met.request, met.reply] : []), request, write.reply]),
     marks: [
       isDrawn ? markStamp(met) : markCopy(replica, request.sent.at, met),
@@ -186,12 +186,12 @@ function describeSilence(write: LoggedWrite, request: LoggedMessage, hasOneWrite
     return `Ann’s ${value} to ${replica} ${describeMiss(request)}, so no replica saved it. ${doubt}${rule}`;
   }
   if (!stamped)
-    return `${replica} rejected ${value} as out of date, but its reply ${describeMiss(reply)}. ${doubt}`;
+    return `Replica ${replica} rejected ${value} as out of date, but its reply ${describeMiss(reply)}. ${doubt}`;
   const action =
     loss?.message === request
       ? `threw ${formatCell(stamped.cell)} away`
       : `saved ${formatCell(stamped.cell)}`;
-  return `${replica} ${action}, but its “done” ${describeMiss(reply)}. ${doubt}`;
+  return `Replica ${replica} ${action}, but its “done” ${describeMiss(reply)}. ${doubt}`;
 }
 
 /** @param hasOneWriter Whether the client sends every write to the same replica. */

@@ -361,7 +361,8 @@ it('explains each write with only what the raw trace shows, at once and later', 
   for (const { run, oracle } of runs)
     for (const [outcome, firstText] of run.outcomes) {
       const claims = listClaims(oracle, oracle.writes.find(({ op }) => op.id === outcome.id) as Write);
-      for (const text of new Set([firstText, outcome.explain().text])) checkClaims(text, claims, seen);
+      for (const text of new Set([firstText, outcome.explain().text]))
+        checkClaims(text.replaceAll('Replica ', ''), claims, seen);
       for (const [pattern] of claims) known.add(pattern.source);
     }
   expect([...known].filter((source) => !seen.has(source))).toEqual([]);

@@ -62,7 +62,7 @@ export default defineScenario({
       'Clock error',
       { clock: 'offset', node: 'A', and: [{ node: 'B', scale: -1000 }] },
       range(0, 30, 1, 'ms'),
-      { help: 'A’s clock is fast by this much, and B’s clock is slow by as much.', default: 7 },
+      { help: 'Server A’s clock is fast by this much, and B’s clock is slow by as much.', default: 7 },
     ),
     slider('wait', 'Commit wait', param('commitWaitUs'), range(0, 100, 1, 'ms'), {
       help: 'How long a server waits before it stores a write and says “done”.',

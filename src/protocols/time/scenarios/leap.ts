@@ -15,7 +15,7 @@ export default {
   name: 'leap',
   title: 'A leap second, stepped and smeared',
   summary:
-    'Three clocks are right until a leap second comes at 3 s. The time server and A step back by one second; B smears it over ten, going a tenth slower. A and B measure 40 ms as it happens, and ask the server once a second what time it is, without doing anything about it. How far a clock is off is told against a time that does not leap.',
+    'Three clocks are right until a leap second comes at 3 s. The time server and A step back by one second; B smears it over ten, going a tenth slower. Servers A and B measure 40 ms as it happens, and ask the server once a second what time it is, without doing anything about it. How far a clock is off is told against a time that does not leap.',
   seed: 17,
   scene: 'sync',
   nodes: [

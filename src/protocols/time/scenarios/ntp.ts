@@ -23,7 +23,7 @@ export default {
   title: 'Two clocks and a time server',
   term: 'Clock synchronisation',
   summary:
-    'A and B ask a time server once a second and correct their clocks by the answer. At first A is 80 ms ahead and gains 200 parts per million, B is 120 ms behind and loses 150. From A to the server takes 60 ms, back takes 20; B’s way takes as long there as back.',
+    'Servers A and B ask a time server once a second and correct their clocks by the answer. At first A is 80 ms ahead and gains 200 parts per million, B is 120 ms behind and loses 150. From A to the server takes 60 ms, back takes 20; B’s way takes as long there as back.',
   seed: 17,
   scene: 'sync',
   nodes: [
