@@ -9,6 +9,62 @@ const FAST_ANSWERS = 'answers are fast';
 const ONE_PARCEL_PER_PAYMENT = 'one parcel per payment';
 
 export const quiz = [
+  ask.predict('bet', 'A bad link to the warehouse', variants.greenDashboard, {
+    question:
+      'The link to the warehouse loses messages. The shop waits 1 s for the warehouse, and then thanks the customer anyway. What goes wrong?',
+    pauseBefore: { type: 'command', verb: 'rule' },
+    section: 'No errors doesn’t mean no harm',
+    hints: ['What does a customer see if the warehouse never hears of the order?'],
+    reason: 'A dashboard sees the shop’s answers. It doesn’t see what should have happened afterwards.',
+    options: [
+      option('errors', 'Errors', expectViolation(NO_ERRORS))
+        .because('The payment worked, so the shop thanks the customer even without the warehouse.')
+        .rightIf('Payments is down', variants.paymentsDownNoOutbox),
+      option('fast', 'Requests hang', expectViolation(FAST_ANSWERS))
+        .because('No request hangs: the shop waits for 1 s at most, and only during the fault.')
+        .rightIf('Payments is slow, and the shop has no timeouts or circuit breaker', variants.stuck, [
+          'incident',
+          'timeouts',
+          'breaker',
+        ]),
+      option('parcels', 'Missing parcels', expectViolation(ONE_PARCEL_PER_PAYMENT)).because(
+        'The warehouse never hears of some orders, and no request fails because of it.',
+      ),
+      option('charges', 'Double charges', numbers({ chargedTwice: { atLeast: 1 } }))
+        .because('The link to Payments is fine, so no charge is repeated.')
+        .rightIf('receipts get lost instead, and the shop has no idempotency keys', variants.paidTwice, [
+          'incident',
+          'retries',
+        ]),
+    ],
+  }),
+  ask.transfer('silent-job', 'An alert that stays silent', {
+    question:
+      'The property is that every paid order gets an invoice within an hour. The invoice worker hangs without logging anything, and orders keep coming. Which additional alert notices that?',
+    exhibit: exhibit.config('alerts.yaml', [
+      '- name: api_errors',
+      '  when: http_5xx_rate > 1%',
+      '- name: api_slow',
+      '  when: http_p99 > 500ms',
+      '- name: invoice_errors',
+      '  when: invoice_failures > 0',
+    ]),
+    section: 'Check the property itself, for each order',
+    hints: ['A worker that does nothing produces no errors and no measurements.'],
+    reason: 'To check a liveness property, give it a deadline and look for work that has missed it.',
+    options: [
+      answer('oldest', 'Age of the oldest paid order without an invoice').right(
+        'That age grows whenever invoices stop, for any reason. It measures the property itself.',
+      ),
+      answer('duration', 'Time taken by each completed invoice').wrong(
+        'A hung worker completes nothing, so it reports no slow invoice.',
+      ),
+      answer('process', 'Number of running worker processes').wrong('A hung process is still running.'),
+      answer('duplicates', 'Number of orders that have more than one invoice').wrong(
+        'Counting duplicate invoices checks a safety property. A worker that does nothing never breaks it.',
+      ),
+    ],
+  }),
   ask.predict('which-property', 'Which kind of property breaks', variants.outboxWithoutKeys, {
     question:
       'Each paid order must ship in the end, and never twice. For a while, the warehouse’s link loses and delays messages. The outbox resends orders, without idempotency keys. What is violated?',
@@ -49,33 +105,6 @@ export const quiz = [
         'Parcels are late, but the outbox gets them all through. Some customers who tap twice pay twice and get two parcels, which violates safety.',
     },
   }),
-  ask.transfer('silent-job', 'An alert that stays silent', {
-    question:
-      'The property is that every paid order gets an invoice within an hour. The invoice worker hangs without logging anything, and orders keep coming. Which additional alert notices that?',
-    exhibit: exhibit.config('alerts.yaml', [
-      '- name: api_errors',
-      '  when: http_5xx_rate > 1%',
-      '- name: api_slow',
-      '  when: http_p99 > 500ms',
-      '- name: invoice_errors',
-      '  when: invoice_failures > 0',
-    ]),
-    section: 'Check the property itself, for each order',
-    hints: ['A worker that does nothing produces no errors and no measurements.'],
-    reason: 'To check a liveness property, give it a deadline and look for work that has missed it.',
-    options: [
-      answer('oldest', 'Age of the oldest paid order without an invoice').right(
-        'That age grows whenever invoices stop, for any reason. It measures the property itself.',
-      ),
-      answer('duration', 'Time taken by each completed invoice').wrong(
-        'A hung worker completes nothing, so it reports no slow invoice.',
-      ),
-      answer('process', 'Number of running worker processes').wrong('A hung process is still running.'),
-      answer('duplicates', 'Number of orders that have more than one invoice').wrong(
-        'Counting duplicate invoices checks a safety property. A worker that does nothing never breaks it.',
-      ),
-    ],
-  }),
   ask.possibilities('refund-check', 'Reviewing a nightly check', {
     replaces: ['reconcile-counts'],
     question:
@@ -101,35 +130,6 @@ export const quiz = [
       possibility('unknown-bug', 'A new bug skips a refund, and logs a success. Do you get an alert?').yes(
         'The job asks the bank, so it finds the missing refund without knowing the cause.',
       ),
-    ],
-  }),
-  ask.predict('bet', 'Which check notices lost orders', variants.greenDashboard, {
-    question:
-      'The link to the warehouse loses messages. The shop waits 1 s for the warehouse, and then thanks the customer anyway. What goes wrong?',
-    pauseBefore: { type: 'command', verb: 'rule' },
-    section: 'No errors doesn’t mean no harm',
-    hints: ['What does a customer see if the warehouse never hears of the order?'],
-    reason: 'A dashboard sees the shop’s answers. It doesn’t see what should have happened afterwards.',
-    options: [
-      option('errors', 'Errors', expectViolation(NO_ERRORS))
-        .because('The payment worked, so the shop thanks the customer even without the warehouse.')
-        .rightIf('Payments is down', variants.paymentsDownNoOutbox),
-      option('fast', 'Requests hang', expectViolation(FAST_ANSWERS))
-        .because('No request hangs: the shop waits for 1 s at most, and only during the fault.')
-        .rightIf('Payments is slow, and the shop has no timeouts or circuit breaker', variants.stuck, [
-          'incident',
-          'timeouts',
-          'breaker',
-        ]),
-      option('parcels', 'Missing parcels', expectViolation(ONE_PARCEL_PER_PAYMENT)).because(
-        'The warehouse never hears of some orders, and no request fails because of it.',
-      ),
-      option('charges', 'Double charges', numbers({ chargedTwice: { atLeast: 1 } }))
-        .because('The link to Payments is fine, so no charge is repeated.')
-        .rightIf('receipts get lost instead, and the shop has no idempotency keys', variants.paidTwice, [
-          'incident',
-          'retries',
-        ]),
     ],
   }),
 ];

@@ -13,32 +13,6 @@ export const claims = [
 ];
 
 export const quiz = [
-  ask.possibilities('gift-card-race', 'Spending a gift card', {
-    replaces: ['gift-card-fixes'],
-    question:
-      'This runs on PostgreSQL at Read Committed. Customers spend one gift card twice by sending two requests at once. You want to stop that with one change.',
-    exhibit: exhibit.code('spend.ts', [
-      'await db.transaction(async (tx) => {',
-      '  const funds = await tx.getBalance(id);',
-      '  if (funds < price) throw new NoFunds();',
-      '  await tx.setBalance(id, funds - price);',
-      '});',
-    ]),
-    section: 'Lock what you read, or check it inside the write',
-    hints: ['Both requests run line 2 before either runs line 4. Which changes prevent that, or notice it?'],
-    reason: 'Either lock the row before you check it, or make the check part of the write.',
-    items: [
-      possibility('constraint', 'Is it enough to add `CHECK (balance >= 0)` to the table?').no(
-        'Both requests write the same balance, which isn’t negative. The constraint never notices the second purchase.',
-      ),
-      possibility('reread', 'Is it enough to check the balance again just before line 4?').no(
-        'A second read makes the gap shorter, but both requests can still read before either writes.',
-      ),
-      possibility('lock', 'Is it enough to lock the card with `FOR UPDATE` in line 2?').yes(
-        'The second request waits in line 2, and then reads the reduced balance.',
-      ),
-    ],
-  }),
   ask.predict('guarded-cooks', 'Two cooks want to go home', variants.versionedCooks, {
     question:
       'A cook goes home if the database shows two on duty. Each cook’s row has a version column, which its UPDATE checks. Ann and Ben overlap, at Read Committed. What happens?',
@@ -77,31 +51,56 @@ export const quiz = [
         'They lock and write different rows, so neither waits and neither is aborted. Nothing guards the row that each only read.',
     },
   }),
-  ask.transfer('room', 'Booking a meeting room', {
+  ask.possibilities('gift-card-race', 'Spending a gift card', {
+    replaces: ['gift-card-fixes'],
     question:
-      'This runs on PostgreSQL at Repeatable Read, with no constraint on room and hour. The room is free, and two people book it for the same hour at once. What can happen?',
-    exhibit: exhibit.code('book.sql', [
-      'SELECT id FROM bookings',
-      'WHERE room = 7 AND hour = 14 FOR UPDATE;',
-      '-- Only if that found no row:',
-      'INSERT INTO bookings (room, hour)',
-      'VALUES (7, 14);',
+      'This runs on PostgreSQL at Read Committed. Customers spend one gift card twice by sending two requests at once. You want to stop that with one change.',
+    exhibit: exhibit.code('spend.ts', [
+      'await db.transaction(async (tx) => {',
+      '  const funds = await tx.getBalance(id);',
+      '  if (funds < price) throw new NoFunds();',
+      '  await tx.setBalance(id, funds - price);',
+      '});',
     ]),
-    section: 'Writes to different rows can still conflict',
-    hints: ['Which rows does the SELECT lock while the room is free?'],
-    reason:
-      'PostgreSQL can’t lock a row that doesn’t exist. Add a unique constraint, lock the room’s own row at Read Committed, or use Serializable.',
-    options: [
-      answer('both', 'Both INSERTs succeed, and both commit.').right(
-        'Both SELECTs find nothing and lock nothing, and the INSERTs create different rows. This is write skew.',
+    section: 'Lock what you read, or check it inside the write',
+    hints: ['Both requests run line 2 before either runs line 4. Which changes prevent that, or notice it?'],
+    reason: 'Either lock the row before you check it, or make the check part of the write.',
+    items: [
+      possibility('constraint', 'Is it enough to add `CHECK (balance >= 0)` to the table?').no(
+        'Both requests write the same balance, which isn’t negative. The constraint never notices the second purchase.',
       ),
-      answer('waits', 'The second SELECT waits for the first booking.').wrong(
-        'FOR UPDATE locks the rows that the SELECT returns, and it returns none.',
+      possibility('reread', 'Is it enough to check the balance again just before line 4?').no(
+        'A second read makes the gap shorter, but both requests can still read before either writes.',
       ),
-      answer('aborts', 'The second INSERT fails with error 40001.').wrong(
-        'Repeatable Read aborts a transaction that changes a row that another has changed. These are two new rows.',
+      possibility('lock', 'Is it enough to lock the card with `FOR UPDATE` in line 2?').yes(
+        'The second request waits in line 2, and then reads the reduced balance.',
       ),
     ],
+  }),
+  ask.breakingPoint('early-read', 'Two sales, closer and closer', variants.withBensRead, {
+    question:
+      'At Read Committed, each sale reads a counter, sets it one higher, and commits. The database runs Ann’s read at 180 ms, her write, which locks the row, at 340 ms, and her commit at 500 ms. What is the latest time at which Ben’s read leads to a lost sale?',
+    section: 'By default, what you read can change before you commit',
+    hints: ['Does a plain read wait for a lock? From when does it see Ann’s write?'],
+    reason:
+      'Until Ann commits at 500 ms, Ben reads the old value. Her lock makes his write wait, but not his read.',
+    label: 'Ben’s read runs at',
+    unit: 'ms',
+    from: 550,
+    to: 190,
+    step: 20,
+    key: 490,
+    tolerance: 20,
+    safe: {
+      text: '2 sold, 2 counted',
+      checks: numbers({ sold: 2, counter: 2 }),
+      because: 'By then Ann has committed, so Ben reads her 1 and writes 2.',
+    },
+    broken: {
+      text: '2 sold, 1 counted',
+      checks: numbers({ sold: 2, counter: 1 }),
+      because: 'A later read loses a sale too: even after Ann’s write, Ben reads 0 until she commits.',
+    },
   }),
   ask.transfer('error-40001', 'New errors at Serializable', {
     question:
@@ -127,6 +126,32 @@ export const quiz = [
       ),
       answer('lower', 'Go back to Read Committed, which had no errors.').wrong(
         'At Read Committed, the same race overwrites the other sale without an error.',
+      ),
+    ],
+  }),
+  ask.transfer('room', 'Booking a meeting room', {
+    question:
+      'This runs on PostgreSQL at Repeatable Read, with no constraint on room and hour. The room is free, and two people book it for the same hour at once. What can happen?',
+    exhibit: exhibit.code('book.sql', [
+      'SELECT id FROM bookings',
+      'WHERE room = 7 AND hour = 14 FOR UPDATE;',
+      '-- Only if that found no row:',
+      'INSERT INTO bookings (room, hour)',
+      'VALUES (7, 14);',
+    ]),
+    section: 'Writes to different rows can still conflict',
+    hints: ['Which rows does the SELECT lock while the room is free?'],
+    reason:
+      'PostgreSQL can’t lock a row that doesn’t exist. Add a unique constraint, lock the room’s own row at Read Committed, or use Serializable.',
+    options: [
+      answer('both', 'Both INSERTs succeed, and both commit.').right(
+        'Both SELECTs find nothing and lock nothing, and the INSERTs create different rows. This is write skew.',
+      ),
+      answer('waits', 'The second SELECT waits for the first booking.').wrong(
+        'FOR UPDATE locks the rows that the SELECT returns, and it returns none.',
+      ),
+      answer('aborts', 'The second INSERT fails with error 40001.').wrong(
+        'Repeatable Read aborts a transaction that changes a row that another has changed. These are two new rows.',
       ),
     ],
   }),

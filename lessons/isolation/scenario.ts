@@ -1,6 +1,6 @@
 /** Two overlapping transactions read the same counter, and one overwrites the other's update. */
 
-import { adapt, bothWays, latency, ms, range, slider, type Variant } from '#/course/author';
+import { adapt, bothWays, constantLatency, latency, ms, range, slider, type Variant } from '#/course/author';
 import scenario from '#/protocols/transactions/scenarios/isolation';
 
 export default scenario;
@@ -28,3 +28,9 @@ export const lockedCooks: Variant = { knobs: { job: 'sign off', fix: 'lock all' 
 export const serializable: Variant = { knobs: { level: 'serializable' } };
 
 export const serializableCooks: Variant = { knobs: { ...versionedCooks.knobs, level: 'serializable' } };
+
+/** Ann's statements reach the database at 180, 340 and 500 ms. */
+export const withBensRead = (atMs: number): Variant => ({
+  knobs: { 'ben-starts': atMs - 80 },
+  rules: bothWays('database', 'ann', 'ben').map((way) => ({ ...way, rules: constantLatency(80 * ms) })),
+});

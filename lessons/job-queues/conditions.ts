@@ -40,7 +40,7 @@ export const staysHidden = keyMoment(
 export const staysHiddenAfter = (status: 'crashed' | 'paused') =>
   keyMoment(
     { before: expiry },
-    `A is ${status === 'crashed' ? 'down' : 'frozen'} and B is idle, but the job is still hidden.`,
+    `Worker A is ${status === 'crashed' ? 'down' : 'frozen'} and B is idle, but the job stays hidden.`,
     now.node('A', { status }),
     isIdle('B'),
     isHidden,

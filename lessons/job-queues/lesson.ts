@@ -20,7 +20,7 @@ const printRequest = (from: string) => ({ type: 'delivered', kind: 'print', from
 export const quiz = [
   ask.predict('heartbeats-cut-off', 'When the heartbeats stop', variants.cutOff, {
     question:
-      'Workers send heartbeats, the visibility timeout is 3 s, and the printer prints every request. Just after A gets a 4 s job, its link to the queue is cut. A keeps working, and B is idle. What happens?',
+      'Workers send heartbeats, the visibility timeout is 3 s, and the printer prints every request. Worker A gets a 4 s job, loses its link to the queue, and keeps working. B is idle. What happens?',
     pauseBefore: { type: 'command', verb: 'cut' },
     section: 'Heartbeats let a short timeout cover a long job',
     isScale: true,
@@ -30,7 +30,7 @@ export const quiz = [
     options: [
       option('one-run', 'One worker renders, one book', numbers({ deliveries: 1, books: 1 }))
         .because(
-          'A’s heartbeats don’t arrive, so the queue gives the job to B while A goes on. Only the printer could refuse a repeat.',
+          'Worker A’s heartbeats don’t arrive, so the queue gives the job to B while A goes on. Only the printer could refuse a repeat.',
         )
         .rightIf('the link isn’t cut', variants.heartbeats),
       option('one-book', 'Both workers render, one book', numbers({ overlaps: 1, books: 1 }))
@@ -91,6 +91,31 @@ export const quiz = [
         'After a lost delete, the next worker finds the mark and returns.',
       ),
     ],
+  }),
+  ask.breakingPoint('long-render', 'A book with more pages', variants.withWork, {
+    question:
+      'A queue sends a job to worker A, and hides it from idle worker B for 4 s. Worker A renders the book, sends it to the printer, waits for its “ok”, and sends “delete”. Each message takes 0.4 s. Without heartbeats or keys, how long must rendering take to get two books?',
+    section: 'Heartbeats let a short timeout cover a long job',
+    hints: ['The 4 s start when the job leaves the queue. What must arrive there before they end?'],
+    reason:
+      'The timeout must also cover four messages: the job, “print”, “ok” and “delete”. That leaves 4 − 1.6 = 2.4 s for the work.',
+    label: 'Rendering takes',
+    unit: 's',
+    from: 1.7,
+    to: 5.9,
+    step: 0.3,
+    key: 2.6,
+    tolerance: 0.3,
+    safe: {
+      text: 'One book',
+      checks: numbers({ books: 1 }),
+      because: 'Then the “delete” arrives while the job is still hidden, so worker B never gets it.',
+    },
+    broken: {
+      text: 'Two books',
+      checks: numbers({ books: 2 }),
+      because: 'Less is enough. Until the “delete” arrives, even a finished job looks crashed to the queue.',
+    },
   }),
   ask.transfer('old-address', 'A job reads the old value', {
     question:

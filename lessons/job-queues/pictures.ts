@@ -99,8 +99,8 @@ export const designs = picture.grid({
   },
   columns: {
     slow: { label: 'The job is slow', property },
-    cut: { label: 'A can’t reach the queue', property },
-    lost: { label: 'A’s “delete” is lost', property },
+    cut: { label: 'Worker A can’t reach the queue', property },
+    lost: { label: 'The “delete” is lost', property },
   },
   start: ['key', 'lost'],
   variant: ({ row, column }) => ({ knobs: DESIGNS[row], script: FAULTS[column] }),

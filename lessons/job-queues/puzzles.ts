@@ -165,7 +165,7 @@ export default definePuzzles(
           hasTimedOut,
         ),
         sayTiming(
-          'A’s “delete” left {gap} before the crash, so the queue never handed the job out again.',
+          'Worker A’s “delete” left {gap} before the crash, so the queue never handed the job out again.',
           run.inOrder({ type: 'sent', kind: 'delete' }, crashOfA),
         ),
         {
@@ -200,7 +200,7 @@ export default definePuzzles(
     ],
     trials: [
       {
-        title: 'A is slow',
+        title: 'Worker A is slow',
         variant: {
           knobs: { work: 6 },
           script: [
@@ -225,14 +225,14 @@ export default definePuzzles(
           bothHaveTheJob,
           keyMoment(
             { before: { type: 'resumed' } },
-            'A is frozen and silent, but the timeout hasn’t run out.',
+            'Worker A is frozen, but the timeout hasn’t run out.',
             now.node('A', { status: 'paused' }),
             not(hasTimedOut),
           ),
         ],
       },
       {
-        title: 'A crashes',
+        title: 'Worker A crashes',
         variant: { script: [{ at: 2 * second, command: crash('A') }] },
         limits: [wait],
         failures: [say('Worker B was idle, but the job stayed hidden for the whole timeout.', breaks(wait))],
@@ -275,7 +275,7 @@ export default definePuzzles(
     },
     goals: [
       goal('Ann gets 2 books', 'Ann didn’t get 2 books', run.counts('books', 2)),
-      goal('One worker at a time', 'A and B both had the job', hasNoOverlap),
+      goal('One worker at a time', 'Both workers had the job', hasNoOverlap),
     ],
     outcomes: [
       {
@@ -297,7 +297,7 @@ export default definePuzzles(
       },
       {
         when: [not(hasNoOverlap)],
-        text: 'A and B both had the job',
+        text: 'Both workers had the job',
         status: 'degraded',
         reaction: { person: 'Ann', mood: 'waiting', says: 'Two workers for one book?' },
       },

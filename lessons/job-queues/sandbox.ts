@@ -76,7 +76,7 @@ export default defineSandbox({
         breaks: [
           {
             ...say(
-              'A crashed, but the queue can’t see that. It kept the job hidden for the full 10 s before B got it.',
+              'Worker A crashed, but the queue can’t see that. It kept the job hidden for the full 10 s before B got it.',
               ...waitsForLongTimeout,
               ...takesOver,
             ),
@@ -106,7 +106,7 @@ export default defineSandbox({
         breaks: [
           {
             ...say(
-              'A needs 4 s, so it was still working after 3 s. The queue gave the job to B too, and both printed it.',
+              'Worker A needs 4 s, so it was still working after 3 s. The queue gave the job to B too, and both printed it.',
               hasTimedOut,
               not(hasNoOverlap),
             ),
@@ -140,7 +140,7 @@ export default defineSandbox({
         start: ['off key', 'late delete 1 A>queue 400ms'],
         deadline: { type: 'timer fired', node: 'queue', name: 'visibility' },
         prompt:
-          'A’s last heartbeat hides the job for 3 s more. Drag the head of the “delete” arrow past the timeout.',
+          'The last heartbeat hides the job for 3 s more. Drag the head of the “delete” arrow past the timeout.',
         timeline: {
           ...timeline,
           untilUs: 15 * second,
@@ -148,7 +148,7 @@ export default defineSandbox({
         },
         misses: [
           say(
-            'A’s “delete” arrived while the job was still hidden, so B never got the job.',
+            'Worker A’s “delete” arrived while the job was still hidden, so B never got the job.',
             not(hasTimedOut),
           ),
           say(

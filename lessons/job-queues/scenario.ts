@@ -31,7 +31,7 @@ export const printShop = {
     script: [timedFault('freeze', WORKING_AT_US, second, pause('A'))],
     knobs: [
       ...scenario.knobs,
-      slider('freeze', 'A freezes for', durationOf('freeze'), range(0, 18, 1, 's'), { default: 0 }),
+      slider('freeze', 'Worker A freezes for', durationOf('freeze'), range(0, 18, 1, 's'), { default: 0 }),
     ],
   },
   slider: 'freeze',
@@ -51,3 +51,5 @@ export const pausedWorker = withHeartbeats(
 export const cutOff = withHeartbeats({ at: second, command: cut(bothWays('queue', 'A')) });
 export const cutOffWithKey: Variant = { ...cutOff, knobs: { heartbeats: true, key: true } };
 export const deleteLost = withHeartbeats(lose(message('A', 'queue', 'delete'), 100 * ms));
+
+export const withWork = (work: number): Variant => ({ knobs: { work, timeout: 4 } });

@@ -55,32 +55,6 @@ export const quiz = [
         'Consumer A committed offset 3 after its first batch, and then paid #3. B starts at offset 3, and pays #3 again.',
     },
   }),
-  ask.transfer('email', 'An email in a Kafka transaction', {
-    question:
-      'The consumer crashes after it has sent an email, and before the transaction commits. It restarts and catches up. What happens for this order?',
-    exhibit: exhibit.proposal('Proposal: exactly-once emails', [
-      'For each order, the consumer opens a Kafka transaction, sends the email through our mail provider, and writes an “email sent” event back to Kafka.',
-      'It commits its offset in the same transaction. Readers see only committed events.',
-    ]),
-    section: 'The work and the offset must be one write',
-    hints: ['Which of the three effects can Kafka take back?'],
-    reason:
-      'A transaction covers only the system that runs it. Anything else needs an idempotency key, or can happen twice.',
-    options: [
-      answer('two-one', 'Two emails are sent, and readers see one event.').right(
-        'Kafka aborts the first event and the offset, so the order is read again. The first email has already left.',
-      ),
-      answer('one-one', 'One email is sent, and readers see one event.').wrong(
-        'The mail provider isn’t part of Kafka’s transaction, so Kafka’s “exactly once” doesn’t cover it.',
-      ),
-      answer('two-two', 'Two emails are sent, and readers see two events.').wrong(
-        'The first event belongs to an aborted transaction, which these readers don’t see.',
-      ),
-      answer('one-none', 'One email is sent, and readers never see an event.').wrong(
-        'The offset wasn’t committed either, so the consumer handles the order again.',
-      ),
-    ],
-  }),
   ask.possibilities('background-pool', 'Reviewing a faster consumer', {
     question:
       '`pool.submit` puts a job in a queue in memory, and returns at once. The process crashes at some point, and restarts.',
@@ -105,6 +79,59 @@ export const quiz = [
       ),
       possibility('deleted', 'Can line 5 have removed an unhandled message from the log?').no(
         'Neither a poll nor a commit removes anything. You could move the offset back and read it again.',
+      ),
+    ],
+  }),
+  ask.breakingPoint('large-batches', 'Larger and larger batches', variants.withBatchSize, {
+    question:
+      'Nothing crashes. A consumer polls for a batch, pays each refund in 0.35 s, and then commits. The batch and the commit each travel for 0.3 s. The broker replaces a consumer 3 s after its last poll arrived. What is the smallest batch that gets a refund paid twice?',
+    section: 'A replaced consumer can still write',
+    hints: ['What does the broker do with the commit of a consumer that it has replaced?'],
+    reason:
+      'Seven refunds and both messages take 3.05 s. The broker rejects that late commit, so the paid batch is handed out again.',
+    label: 'Batch size',
+    unit: '',
+    from: 2,
+    to: 10,
+    step: 1,
+    key: 7,
+    tolerance: 0,
+    safe: {
+      text: 'Each refund is paid once',
+      checks: numbers({ paid: 10, repeated: 0 }),
+      because:
+        'With that batch, the commit arrives within 3 s, so the next batch starts after the paid refunds.',
+    },
+    broken: {
+      text: 'Refunds are paid again',
+      checks: numbers({ repeated: { atLeast: 1 } }),
+      because:
+        'A smaller batch is enough. Paying in time doesn’t help: the commit must reach the broker in time too.',
+    },
+  }),
+  ask.transfer('email', 'An email in a Kafka transaction', {
+    question:
+      'The consumer crashes after it has sent an email, and before the transaction commits. It restarts and catches up. What happens for this order?',
+    exhibit: exhibit.proposal('Proposal: exactly-once emails', [
+      'For each order, the consumer opens a Kafka transaction, sends the email through our mail provider, and writes an “email sent” event back to Kafka.',
+      'It commits its offset in the same transaction. Readers see only committed events.',
+    ]),
+    section: 'The work and the offset must be one write',
+    hints: ['Which of the three effects can Kafka take back?'],
+    reason:
+      'A transaction covers only the system that runs it. Anything else needs an idempotency key, or can happen twice.',
+    options: [
+      answer('two-one', 'Two emails are sent, and readers see one event.').right(
+        'Kafka aborts the first event and the offset, so the order is read again. The first email has already left.',
+      ),
+      answer('one-one', 'One email is sent, and readers see one event.').wrong(
+        'The mail provider isn’t part of Kafka’s transaction, so Kafka’s “exactly once” doesn’t cover it.',
+      ),
+      answer('two-two', 'Two emails are sent, and readers see two events.').wrong(
+        'The first event belongs to an aborted transaction, which these readers don’t see.',
+      ),
+      answer('one-none', 'One email is sent, and readers never see an event.').wrong(
+        'The offset wasn’t committed either, so the consumer handles the order again.',
       ),
     ],
   }),

@@ -84,7 +84,7 @@ function describeCrash(facts: PictureRun, paid: number): Wording {
   return ['Every refund is paid once.', `The database holds offset ${paid}, so B starts there.`];
 }
 
-const paid = control.slider('A crashes after', [1, 2, 3, 4, 5, 6, 7, 8, 9], {
+const paid = control.slider('Consumer A crashes after', [1, 2, 3, 4, 5, 6, 7, 8, 9], {
   start: 7,
   format: (count) => formatCount(count, 'refund'),
 });

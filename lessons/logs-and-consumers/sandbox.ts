@@ -40,7 +40,7 @@ export default defineSandbox({
   replays: 'pay-a-refund-twice',
   attack: ['crash A from 1510ms'],
   rules: 'Try to get a refund paid twice.',
-  healthy: 'A reads the stored offset, and moves it with each of its three payments.',
+  healthy: 'Consumer A reads the stored offset, and moves it with each of its three payments.',
   scenario: timedScenario,
   variant: { ...shortLog, params: { commit: 'conditional' } },
   slider: 'lost',
@@ -54,11 +54,11 @@ export default defineSandbox({
       attack: ['off offset', 'off check', 'crash A from 1510ms'],
       round: {
         goal: 'Only the broker has the offset, and the database checks nothing.',
-        prompt: 'A fails in the middle of its batch. Watch where B starts.',
+        prompt: 'Consumer A fails in the middle of its batch. Watch where B starts.',
         cures: [
           {
             ...say(
-              'A saved the offset with each payment. B read it from the database, and paid only what was left.',
+              'Consumer A saved the offset with each payment. B read it from the database, and paid only what was left.',
               ...resumesAtOffset,
               isAllPaid,
             ),
@@ -75,7 +75,7 @@ export default defineSandbox({
       round: {
         goal: 'The database accepts any offset. Get a refund paid twice.',
         start: ['off check', 'crash A from 1700ms', 'late write 2 A>database 500ms'],
-        prompt: 'A sends “pay #1”, and crashes. Drag that arrow’s head to make the payment later.',
+        prompt: 'Consumer A sends “pay #1”, and crashes. Drag that arrow’s head to make the payment later.',
         timeline: {
           ...timeline,
           untilUs: 6 * second,
@@ -86,7 +86,7 @@ export default defineSandbox({
         },
         misses: [
           say(
-            'A’s payment arrived before B read the offset, so B knew that #1 was paid. Can it arrive after that read?',
+            'Consumer A’s payment arrived before B read the offset, so B knew that #1 was paid. Can it arrive after that read?',
             run.inOrder(paymentOf(1), offsetForB),
           ),
         ],
@@ -107,7 +107,7 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'A and B each sent a payment for offset 1. The first moved the offset, so the database refused the second.',
+              'Consumers A and B each sent a payment for offset 1. The first moved the offset, so the database refused the second.',
               run.inOrder(offsetForB, paymentOf(1)),
               run.inOrder(paymentOf(1), refusal),
             ),
@@ -136,7 +136,7 @@ export default defineSandbox({
     ),
     say('Too few messages got through in time. The unpaid refunds are safe in the log.', not(isAllPaid)),
     say(
-      'A paid nothing, so B had nothing to repeat. Try stopping A later, after a payment.',
+      'Consumer A paid nothing, so B had nothing to repeat. Try stopping A later, after a payment.',
       not(hasPaid('A')),
       isUntested,
     ),

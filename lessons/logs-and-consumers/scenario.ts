@@ -33,3 +33,5 @@ export const pausedChecked: Variant = {
     { at: 10_500 * ms, command: resume('A') },
   ],
 };
+
+export const withBatchSize = (batch: number): Variant => ({ knobs: { batch, down: 0, timeout: 3 } });

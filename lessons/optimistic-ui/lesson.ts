@@ -80,6 +80,32 @@ export const quiz = [
       ),
     ],
   }),
+  ask.breakingPoint('slow-yes', 'A slow answer', variants.withSlowAnswer, {
+    question:
+      'The server posts your comment, and answers “I have it”. Then comments close, and it refuses even repeats. Your phone retries 1 s after its first try, and believes the first answer to arrive. Other messages take 0.35 s. How long must “I have it” take for the label to lie?',
+    section: 'The same key must get the same answer',
+    hints: ['A timeout doesn’t change the label. When does the answer to the retry arrive?'],
+    reason:
+      'The refusal arrives 1.7 s after the first try. “I have it” leaves at 0.35 s, so it has 1.35 s to arrive first.',
+    label: '“I have it” takes',
+    unit: 's',
+    from: 0.4,
+    to: 2.4,
+    step: 0.1,
+    key: 1.4,
+    tolerance: 0.1,
+    safe: {
+      text: 'Posted, and labelled “sent”',
+      checks: [run.hasFacts({ shown: 1, sent: 1, refused: 0 })],
+      because:
+        'Then “I have it” is still the first answer. Even after a timeout, the label just stays “sending” until it arrives.',
+    },
+    broken: {
+      text: 'Posted, but labelled “refused”',
+      checks: [run.hasFacts({ shown: 1, refused: 1 })],
+      because: 'A shorter delay is enough: the refusal of the retry only has to overtake “I have it”.',
+    },
+  }),
   ask.transfer('discard-pending', 'Discarding a pending message', {
     question:
       'A message was sent once, and got no reply. The user presses Discard. What must change, so that the app tells the truth?',
@@ -87,7 +113,7 @@ export const quiz = [
       'Unconfirmed messages are grey, and the app keeps retrying them with the same ID.',
       'A new Discard button removes a grey message from the retry queue, and shows “This message wasn’t sent”.',
     ]),
-    section: 'Giving up doesn’t take a comment back',
+    section: 'Discarding a pending comment',
     hints: ['What does the app know about the first try?'],
     reason:
       'After the first try, the outcome is unknown. Only the server can confirm that a message is gone.',
@@ -103,6 +129,32 @@ export const quiz = [
       ),
       answer('wait', 'Offer the button only after 60 s.').wrong(
         'A lost reply doesn’t arrive later. After 60 s, the outcome is still unknown.',
+      ),
+    ],
+  }),
+  ask.transfer('two-renames', 'Renaming a file twice', {
+    question:
+      'A user renames a file twice. The app shows each name at once, and retries each change with its own idempotency key. It now shows “Final”, marked as saved. Which change prevents this?',
+    exhibit: exhibit.log('Server log', [
+      '12:00:03  key 2  name = "Final"  200 OK',
+      '12:00:05  key 1  name = "Draft"  200 OK',
+    ]),
+    section: 'The same key must get the same answer',
+    hints: ['Did any request arrive twice? Which did the user send first?'],
+    reason:
+      'A key stops repeats, but doesn’t keep changes in order. Send them one at a time, or give each a version.',
+    options: [
+      answer('serial', 'Send a rename only once the last is answered.').right(
+        '“Final” then leaves after “Draft” is saved, and the key makes any late copy of “Draft” harmless.',
+      ),
+      answer('same-key', 'Use the same key for every rename of the file.').wrong(
+        'The server would take every later rename for a repeat, and ignore it.',
+      ),
+      answer('abort', 'Abort the open request before the next rename.').wrong(
+        'Aborting ends the app’s waiting. The request can still arrive later.',
+      ),
+      answer('longer', 'Make the server keep its keys longer.').wrong(
+        'The server forgot no key. It saw each of them for the first time.',
       ),
     ],
   }),

@@ -1,6 +1,18 @@
 /** You post a comment on a train. The server's reply is lost in a tunnel, and the phone shows "not sent". */
 
-import { cut, invoke, lose, message, ms, type Variant } from '#/course/author';
+import {
+  bothWays,
+  constantLatency,
+  cut,
+  delay,
+  inFlight,
+  invoke,
+  lose,
+  message,
+  ms,
+  second,
+  type Variant,
+} from '#/course/author';
 
 export { default } from '#/protocols/orders/scenarios/optimistic-ui';
 
@@ -39,3 +51,13 @@ export const everyRejectionLost: Variant = {
   knobs: retrying,
   script: [...rejectComments, { at: 0, command: cut([{ from: 'server', to: 'phone' }]) }],
 };
+
+/** Comments close just after the first try is posted. Every other message takes 350 ms. */
+export const withSlowAnswer = (seconds: number): Variant => ({
+  knobs: retrying,
+  rules: bothWays('phone', 'server').map((way) => ({ ...way, rules: constantLatency(350 * ms) })),
+  script: [
+    { at: 600 * ms, command: invoke('server', 'move out') },
+    inFlight(delay(message('server', 'phone', 'confirmation'), Math.round(seconds * second) - 350 * ms)),
+  ],
+});

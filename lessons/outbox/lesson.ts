@@ -16,6 +16,41 @@ export const claims = [
 const expectTotals = (paid: number, parcels: number) => numbers({ paid, parcels });
 
 export const quiz = [
+  ask.predict('after-restart', 'A crash after saving an order', variants.savesFirst, {
+    pauseBefore: { type: 'delivered', kind: 'order', nth: 2 },
+    question:
+      'A shop without an outbox saves Ben’s order for a lamp, crashes before it tells the warehouse, and restarts. What does Ben have in the end?',
+    section: 'A failure can come between two writes',
+    hints: [
+      'What is on the server’s disk after the crash?',
+      'His order is. But who knows that the warehouse must still be told?',
+      'Only the program knew it, and the program has started again from the beginning.',
+    ],
+    reason: 'The order survives the crash. The plan to tell the warehouse doesn’t: it was only in memory.',
+    options: [
+      option('both', 'Order and lamp', expectTotals(4, 4))
+        .because('The restarted server doesn’t continue where it stopped. It waits for the next request.')
+        .rightIf('the shop saves the message together with the order', variants.outbox),
+      option('neither', 'No order, no lamp', expectTotals(3, 3))
+        .because('The order was saved before the crash, and a crash doesn’t undo that.')
+        .rightIf('the shop crashes before it saves the order', variants.crashBeforeSaving, [
+          'down',
+          'script',
+        ]),
+      option('order', 'Only the order', expectTotals(4, 3)).because(
+        'His order is in the database, and the warehouse never hears of it.',
+      ),
+      option('twice', 'Order, two lamps', expectTotals(4, 5))
+        .because(
+          'A restart repeats nothing by itself. The shop has no record of a message that it still has to send.',
+        )
+        .rightIf(
+          'the shop saves the message too, and the warehouse’s answer gets lost',
+          variants.outboxWithBensAnswerLost,
+          ['notification', 'script'],
+        ),
+    ],
+  }),
   ask.predict('lost-ship', 'A lost message to the warehouse', variants.messageLost, {
     question:
       'The shop’s outbox repeats messages until confirmed. The warehouse doesn’t recognise repeats. The first message for Ann’s order gets lost, and nothing else fails. How many parcels does Ann get?',
@@ -57,6 +92,33 @@ export const quiz = [
         'The shop sends four copies before it hears a confirmation. The first never arrives, and each of the others ships a parcel.',
     },
   }),
+  ask.transfer('refund-email', 'A refund without its email', {
+    question:
+      'A few customers get their refund, but never the email about it. The logs show no error, and it happens mostly during deploys. Which change makes sure that every refund gets its email?',
+    exhibit: exhibit.code('refund.ts', [
+      'await db.transaction((tx) =>',
+      '  tx.saveRefund(order));',
+      'await mailQueue.publish(order.id);',
+    ]),
+    section: 'Save the message with the data',
+    hints: ['A deploy stops the process between two lines. What on the disk says that an email is due?'],
+    reason:
+      'Only what is saved with the data survives a crash. So save the message there, and send it until it is confirmed.',
+    options: [
+      answer('row', 'Save the email as a row in the transaction, and send it from there.').right(
+        'The refund and its email are saved together. After a restart, a relay finds the row and sends it.',
+      ),
+      answer('retry', 'Retry `publish` with backoff, until the queue confirms it.').wrong(
+        'The retry loop is in memory. A process that stops before or during the loop forgets the email.',
+      ),
+      answer('second-row', 'Save the email as a row after the transaction, and send it from there.').wrong(
+        'These are still two writes. The process can stop after the refund is saved, and before the row is.',
+      ),
+      answer('durable', 'Make the queue store each message on three servers.').wrong(
+        'The queue hasn’t lost these messages. The process stopped before it published them.',
+      ),
+    ],
+  }),
   ask.transfer('relay-order', 'Reviewing an outbox relay', {
     question:
       'Each database call commits at once. `publish` returns when the broker has stored the message. Receivers ignore repeats. Which change makes sure that no message is lost if the relay crashes?',
@@ -85,6 +147,33 @@ export const quiz = [
       ),
     ],
   }),
+  ask.breakingPoint('losses-in-a-row', 'Several lost messages', variants.withAnnsLosses, {
+    question:
+      'An outbox sends Ann’s order #1 every 0.5 s until it is confirmed. Ben’s #2 leaves 1.2 s after her first try, and arrives. The warehouse keeps only its highest number, and treats lower ones as repeats. How many of Ann’s tries must get lost for her to get no lamp?',
+    scene: 'two-parcels',
+    section: 'Retries change the order of messages',
+    hints: ['How many of Ann’s tries leave before Ben’s message?'],
+    reason:
+      'Ann’s tries at 0, 0.5 and 1 s come before Ben’s #2. If all three are lost, the warehouse confirms the fourth, and ships nothing.',
+    label: 'Ann’s tries that get lost',
+    unit: '',
+    from: 0,
+    to: 8,
+    step: 1,
+    key: 3,
+    tolerance: 0,
+    safe: {
+      text: 'Both get a lamp',
+      checks: expectTotals(2, 2),
+      because: 'Then one of Ann’s tries still arrives before Ben’s #2, so her number is the highest so far.',
+    },
+    broken: {
+      text: 'Ann’s order is ignored',
+      checks: numbers({ paid: 2, parcels: 1, skipped: 1 }),
+      because:
+        'Fewer are enough. The outbox keeps trying, but after Ben’s #2, every try looks like a repeat.',
+    },
+  }),
   ask.possibilities('publish-before-commit', 'Publishing inside a transaction', {
     question: 'The broker delivers messages at once, and isn’t part of the database transaction.',
     exhibit: exhibit.proposal('Proposal: no outbox needed', [
@@ -107,66 +196,32 @@ export const quiz = [
       ),
     ],
   }),
-  ask.transfer('refund-email', 'A refund without its email', {
-    question:
-      'A few customers get their refund, but never the email about it. The logs show no error, and it happens mostly during deploys. Which change makes sure that every refund gets its email?',
-    exhibit: exhibit.code('refund.ts', [
-      'await db.transaction((tx) =>',
-      '  tx.saveRefund(order));',
-      'await mailQueue.publish(order.id);',
-    ]),
-    section: 'Save the message with the data',
-    hints: ['A deploy stops the process between two lines. What on the disk says that an email is due?'],
-    reason:
-      'Only what is saved with the data survives a crash. So save the message there, and send it until it is confirmed.',
-    options: [
-      answer('row', 'Save the email as a row in the transaction, and send it from there.').right(
-        'The refund and its email are saved together. After a restart, a relay finds the row and sends it.',
-      ),
-      answer('retry', 'Retry `publish` with backoff, until the queue confirms it.').wrong(
-        'The retry loop is in memory. A process that stops before or during the loop forgets the email.',
-      ),
-      answer('second-row', 'Save the email as a row after the transaction, and send it from there.').wrong(
-        'These are still two writes. The process can stop after the refund is saved, and before the row is.',
-      ),
-      answer('durable', 'Make the queue store each message on three servers.').wrong(
-        'The queue hasn’t lost these messages. The process stopped before it published them.',
-      ),
-    ],
-  }),
-  ask.predict('after-restart', 'A crash after saving an order', variants.savesFirst, {
-    pauseBefore: { type: 'delivered', kind: 'order', nth: 2 },
-    question:
-      'The shop saves Ben’s order, crashes before it tells the warehouse, and restarts. What does Ben have in the end?',
-    section: 'A failure can come between two writes',
-    hints: [
-      'What is on the server’s disk after the crash?',
-      'His order is. But who knows that the warehouse must still be told?',
-      'Only the program knew it, and the program has started again from the beginning.',
-    ],
-    reason: 'The order survives the crash. The plan to tell the warehouse doesn’t: it was only in memory.',
-    options: [
-      option('both', 'Order and lamp', expectTotals(4, 4))
-        .because('The restarted server doesn’t continue where it stopped. It waits for the next request.')
-        .rightIf('the shop saves the message together with the order', variants.outbox),
-      option('neither', 'No order, no lamp', expectTotals(3, 3))
-        .because('The order was saved before the crash, and a crash doesn’t undo that.')
-        .rightIf('the shop crashes before it saves the order', variants.crashBeforeSaving, [
-          'down',
-          'script',
-        ]),
-      option('order', 'Only the order', expectTotals(4, 3)).because(
-        'His order is in the database, and the warehouse never hears of it.',
-      ),
-      option('twice', 'Order, two lamps', expectTotals(4, 5))
-        .because(
-          'A restart repeats nothing by itself. The shop has no record of a message that it still has to send.',
-        )
-        .rightIf(
-          'the shop saves the message too, and the warehouse’s answer gets lost',
-          variants.outboxWithBensAnswerLost,
-          ['notification', 'script'],
-        ),
-    ],
-  }),
 ];
+
+export const finalQuestion = ask.transfer('cancel-plan', 'Cancelling a subscription', {
+  question:
+    'A relay sends every row of the outbox until it is confirmed. The plan is cancelled, but this process crashes before it finishes, and isn’t called again. Which messages can be lost for ever?',
+  exhibit: exhibit.code('cancel-plan.ts', [
+    'await db.transaction(async (tx) => {',
+    '  await tx.plans.cancel(id);',
+    "  await tx.outbox.add('billing', id);",
+    '});',
+    "await db.outbox.add('access', id);",
+    "await retry(() => broker.publish('survey', id));",
+  ]),
+  section: 'Save the message with the data',
+  hints: ['Suppose that the crash comes just after line 4. What is on the disk?'],
+  reason: 'A message is safe from a crash only if it is saved in the same transaction as its data.',
+  options: [
+    answer('none', 'None of the three').wrong('A retry loop lives in memory, and ends with the process.'),
+    answer('survey', 'Only `survey`').wrong(
+      'An outbox protects a row once it is saved. Check when each row is saved.',
+    ),
+    answer('both', '`access` and `survey`').right(
+      'Both come after the commit, so a crash can come first. Only `billing` is saved with the cancellation.',
+    ),
+    answer('all', 'Any of the three').wrong(
+      'The plan is cancelled, so everything in its transaction is on the disk, where the relay finds it.',
+    ),
+  ],
+});

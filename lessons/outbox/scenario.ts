@@ -37,3 +37,15 @@ export const messageAndAnswersLost: Variant = {
   ...withoutDefaultCrash('outbox', [lose(shipMessage(1), 100 * ms), loseReply(1), loseReply(2)]),
   workload: [{ at: 100 * ms, node: 'customers', op: { f: 'buy', value: 'lamp' } }],
 };
+
+/** Ben orders 1.2 s after Ann, so the fourth message to the warehouse is his. */
+export const withAnnsLosses = (count: number): Variant => ({
+  knobs: { notification: 'outbox', down: 0, deduplicates: true },
+  params: { remembersOnlyHighest: true },
+  workload: [100, 1300].map((atMs) => ({
+    at: atMs * ms,
+    node: 'customers',
+    op: { f: 'buy', value: 'lamp' },
+  })),
+  script: [1, 2, 3, 5, 6, 7, 8, 9].slice(0, count).map((nth) => lose(shipMessage(nth), 100 * ms)),
+});

@@ -24,56 +24,6 @@ export const claims = [
 const s1AcceptsBob = { type: 'persisted', node: 'S1', key: 'accepted', contains: 'Bob' } as const;
 
 export const quiz = [
-  ask.possibilities('what-bob-knows', 'What Bob’s server can know', {
-    variant: variants.twoStored,
-    pauseBefore: { type: 'delivered', to: 'ann', kind: 'promise' },
-    question:
-      'Ann’s accept comes next. Later you, Bob’s server, send a prepare. S1 will report no value, and S2 will report “Ann”. You can’t reach S3 or Ann’s server.',
-    section: 'Accepted isn’t chosen',
-    hints: ['You don’t know what S3 has accepted, or which replies Ann’s server got.'],
-    reason:
-      'Perhaps the seat is Ann’s, and perhaps it isn’t yet. You can’t know, so you propose “Ann”. That is right in every case.',
-    node: 'bob',
-    items: [
-      possibility('only-one', 'Could S2 be the only acceptor that has “Ann”?', variants.oneStored).yes(
-        'In this run, only S2 had “Ann” when you asked. Then your own accept copied it to S1, and only that made it chosen.',
-      ),
-      possibility(
-        'told',
-        'Could Ann already have been told that the seat is hers?',
-        variants.annAcknowledged,
-      ).yes('S2 and S3 are a majority. If you proposed “Bob” now, two people would have the same seat.'),
-    ],
-  }),
-  ask.transfer('choose-value', 'Choosing the value to propose', {
-    question:
-      'There are five acceptors. Carol’s server wants the seat for her, and has these three promises for ballot #9. Which value should it send in its accept now?',
-    exhibit: exhibit.log('Replies to prepare #9', [
-      'S1  promise, accepted “Ann” in #7',
-      'S2  promise, accepted “Bob” in #8',
-      'S3  promise, accepted “Ann” in #7',
-      'S4  no reply',
-      'S5  no reply',
-    ]),
-    section: 'Adopt the value with the highest ballot',
-    hints: ['What might S4 and S5 have accepted in ballot #8?'],
-    reason:
-      'With promises from a majority, propose the value that was accepted with the highest ballot. Use your own value only if there is none.',
-    options: [
-      answer('most', '“Ann”, the most frequent value').wrong(
-        'Two of five are no majority. If “Ann” had been chosen in #7, no later ballot could have another value.',
-      ),
-      answer('highest', '“Bob”, the value from S2').right(
-        'It has the highest ballot, and a majority may already have accepted it.',
-      ),
-      answer('own', '“Carol”, its own value').wrong(
-        'Having the highest ballot doesn’t let a proposer use its own value in place of one that may have been chosen.',
-      ),
-      answer('wait', 'None, until S4 or S5 replies').wrong(
-        'There is no need to wait for S4 or S5: three of five are a majority.',
-      ),
-    ],
-  }),
   ask.predict('second-booking', 'A second booking', variants.withoutPrepare, {
     question:
       'The acceptors have accepted “Ann” in ballot #1. Without a prepare phase, Bob’s server sends “Bob” in ballot #2. What will Bob be told?',
@@ -116,37 +66,105 @@ export const quiz = [
         'Bob finds no value and proposes his own. S1 accepts the higher ballot, which is safe because “Ann” was never chosen.',
     },
   }),
-  ask.transfer('promise-in-memory', 'Reviewing an acceptor', {
+  ask.breakingPoint('early-prepare', 'A name on its way', variants.withBobsPrepare, {
     question:
-      'This acceptor saves accepted values to disk, but keeps `promised` only in memory. After a restart, it sets `promised` to the number of its last accepted value, or 0. What can a restart cause?',
-    exhibit: exhibit.code('acceptor.ts', [
-      'function onPrepare(n) {',
-      '  if (n <= promised) return reject();',
-      '  promised = n;',
-      '  return promise(n, disk.accepted);',
-      '}',
-      'function onAccept(n, value) {',
-      '  if (n < promised) return reject();',
-      '  promised = n;',
-      '  disk.saveAccepted(n, value);',
-      '  return accepted(n);',
-      '}',
+      'In Paxos, Ann sends accept #1, and crashes. It reaches S1 at 250 ms, S2 at 450 ms and S3 at 650 ms. Bob can reach only S1 and S3, and his prepare #2 reaches both at the same time. What is the latest arrival that gets Bob the seat?',
+    section: 'Accepted isn’t chosen',
+    hints: ['What do S1 and S3 report? Can Bob tell whether a reported name is chosen?'],
+    reason:
+      'From 250 ms on, S1 reports “Ann”. Bob can’t tell whether that name is chosen, so he must adopt it.',
+    label: 'Bob’s prepare arrives at',
+    unit: 'ms',
+    from: 540,
+    to: 120,
+    step: 30,
+    key: 240,
+    tolerance: 30,
+    safe: {
+      text: 'Ann gets the seat',
+      checks: [run.returns('bob-books', 'Ann')],
+      because:
+        'By then S1 has accepted “Ann”. One report is enough to make Bob propose her name, chosen or not.',
+    },
+    broken: {
+      text: 'Bob gets the seat',
+      checks: [run.returns('bob-books', 'Bob')],
+      because:
+        'He can be later. Until Ann’s accept reaches S1, both report no value, and promise to reject it.',
+    },
+  }),
+  ask.transfer('choose-value', 'Choosing the value to propose', {
+    question:
+      'There are five acceptors. Carol’s server wants the seat for her, and has these three promises for ballot #9. Which value should it send in its accept now?',
+    exhibit: exhibit.log('Replies to prepare #9', [
+      'S1  promise, accepted “Ann” in #7',
+      'S2  promise, accepted “Bob” in #8',
+      'S3  promise, accepted “Ann” in #7',
+      'S4  no reply',
+      'S5  no reply',
     ]),
-    section: 'A promise keeps the answer true',
-    hints: ['The acceptor promises ballot #2 and restarts. Then a late accept request of ballot #1 arrives.'],
-    reason: 'An acceptor must save its promise to disk before it answers.',
+    section: 'Which value should a proposer adopt?',
+    hints: ['What might S4 and S5 have accepted in ballot #8?'],
+    reason:
+      'With promises from a majority, propose the value that was accepted with the highest ballot. Use your own value only if there is none.',
     options: [
-      answer('two-values', 'Two different values can both be chosen.').right(
-        'It accepts ballot #1 after telling ballot #2 that it had nothing. Each ballot can then reach a majority with its own value.',
+      answer('most', '“Ann”, the most frequent value').wrong(
+        'Two of five are no majority. If “Ann” had been chosen in #7, no later ballot could have another value.',
       ),
-      answer('delay', 'The decision can be delayed, but stays safe.').wrong(
-        'Safety depends on promises too. The newer proposer has already picked its value, and relies on older ballots being rejected.',
+      answer('highest', '“Bob”, the value from S2').right(
+        'It has the highest ballot, and a majority may already have accepted it.',
       ),
-      answer('stuck', 'The acceptor can reject all later ballots.').wrong(
-        'A forgotten promise makes it reject fewer ballots, not more.',
+      answer('own', '“Carol”, its own value').wrong(
+        'Having the highest ballot doesn’t let a proposer use its own value in place of one that may have been chosen.',
       ),
-      answer('forgets', 'The acceptor can forget an accepted value.').wrong(
-        'Accepted values are on disk. Only the promise is lost.',
+      answer('wait', 'None, until S4 or S5 replies').wrong(
+        'There is no need to wait for S4 or S5: three of five are a majority.',
+      ),
+    ],
+  }),
+  ask.possibilities('what-bob-knows', 'What Bob’s server can know', {
+    variant: variants.twoStored,
+    pauseBefore: { type: 'delivered', to: 'ann', kind: 'promise' },
+    question:
+      'Ann’s accept comes next. Later you, Bob’s server, send a prepare. S1 will report no value, and S2 will report “Ann”. You can’t reach S3 or Ann’s server.',
+    section: 'Accepted isn’t chosen',
+    hints: ['You don’t know what S3 has accepted, or which replies Ann’s server got.'],
+    reason:
+      'Perhaps the seat is Ann’s, and perhaps it isn’t yet. You can’t know, so you propose “Ann”. That is right in every case.',
+    node: 'bob',
+    items: [
+      possibility('only-one', 'Could S2 be the only acceptor that has “Ann”?', variants.oneStored).yes(
+        'In this run, only S2 had “Ann” when you asked. Then your own accept copied it to S1, and only that made it chosen.',
+      ),
+      possibility(
+        'told',
+        'Could Ann already have been told that the seat is hers?',
+        variants.annAcknowledged,
+      ).yes('S2 and S3 are a majority. If you proposed “Bob” now, two people would have the same seat.'),
+    ],
+  }),
+  ask.possibilities('three-designs', 'Three ways to book a seat', {
+    question:
+      'Three servers each keep a copy of one free seat. One of them has crashed, and stays down. Ann and Bob both try to book the seat.',
+    exhibit: exhibit.log('Three designs', [
+      'A: two-phase commit on all three servers',
+      'B: read two copies; if both say “free”,',
+      '   write your name to two copies',
+      'C: Paxos, with the servers as acceptors',
+    ]),
+    section: 'An answer can go out of date',
+    hints: ['How many servers must answer? What can change between a read and the write that follows it?'],
+    reason:
+      'For copies of one value, Paxos needs only a majority. It can’t replace two-phase commit between different databases, where a single no must stop the commit.',
+    items: [
+      possibility('commit', 'With design A, can a booking succeed?').no(
+        'A commit needs a yes vote from every participant, and the crashed server doesn’t vote.',
+      ),
+      possibility('quorum', 'With design B, can Ann and Bob both be told “booked”?').yes(
+        'Both can read “free” before either writes. The majorities overlap, but a read promises nothing.',
+      ),
+      possibility('paxos', 'With design C, can a booking succeed?').yes(
+        'Two copies of the same seat are a majority. Between a hotel and an airline that wouldn’t do: a majority could overrule a no.',
       ),
     ],
   }),
@@ -179,31 +197,6 @@ export const quiz = [
         [run.endsWith('ann-books', 'open')],
       ).no(
         'Unlike a lock, a promise doesn’t stop a higher ballot. Ann’s server prepares #3, and gets the seat.',
-      ),
-    ],
-  }),
-  ask.possibilities('three-designs', 'Three ways to book a seat', {
-    question:
-      'Three servers each keep a copy of one free seat. One of them has crashed, and stays down. Ann and Bob both try to book the seat.',
-    exhibit: exhibit.log('Three designs', [
-      'A: two-phase commit on all three servers',
-      'B: read two copies; if both say “free”,',
-      '   write your name to two copies',
-      'C: Paxos, with the servers as acceptors',
-    ]),
-    section: 'An answer can go out of date',
-    hints: ['How many servers must answer? What can change between a read and the write that follows it?'],
-    reason:
-      'For copies of one value, Paxos needs only a majority. It can’t replace two-phase commit between different databases, where a single no must stop the commit.',
-    items: [
-      possibility('commit', 'With design A, can a booking succeed?').no(
-        'A commit needs a yes vote from every participant, and the crashed server doesn’t vote.',
-      ),
-      possibility('quorum', 'With design B, can Ann and Bob both be told “booked”?').yes(
-        'Both can read “free” before either writes. The majorities overlap, but a read promises nothing.',
-      ),
-      possibility('paxos', 'With design C, can a booking succeed?').yes(
-        'Two copies of the same seat are a majority. Between a hotel and an airline that wouldn’t do: a majority could overrule a no.',
       ),
     ],
   }),

@@ -112,7 +112,8 @@ export default definePuzzles(
     ],
     scenario: backToBack,
     variant: withoutPromises,
-    healthy: 'In attempt #1, Ann takes the free seat. In #2, Bob finds her name, and leaves the seat to her.',
+    healthy:
+      'Ann asks first (#1), hears “no value”, and gets the seat. Bob asks next (#2), and finds her name.',
     slider: 'latency',
     timeline,
     settleUs: 1600 * ms,

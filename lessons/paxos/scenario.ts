@@ -5,7 +5,9 @@ import {
   bothWays,
   crash,
   cut,
+  delay,
   drop,
+  inFlight,
   lose,
   message,
   ms,
@@ -73,4 +75,14 @@ export const duel: Variant = { knobs: { crashes: false, latency: 100, 'bob-start
 export const duelWithCrash = (node: string): Variant => ({
   ...duel,
   script: [{ at: 400 * ms, command: crash(node) }],
+});
+
+/** Ann's accept reaches S1 at 250 ms, S2 at 450 ms and S3 at 650 ms. Bob can't reach S2. */
+export const withBobsPrepare = (atMs: number): Variant => ({
+  knobs: { 'bob-starts': atMs - 50 },
+  params: { diskWriteUs: 0 },
+  script: [
+    disconnect('bob', 'S2'),
+    ...['S1', 'S2', 'S3'].map((to, i) => inFlight(delay(message('ann', to, 'accept'), (100 + 200 * i) * ms))),
+  ],
 });

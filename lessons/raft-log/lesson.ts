@@ -74,33 +74,6 @@ export const quiz = [
         'Two servers can’t elect a leader, so Bob waits. With S4 there are three, and only S3 can win, because it refuses the older logs.',
     },
   }),
-  ask.possibilities('second-write', 'Pizza, and then sushi', {
-    replaces: ['matching-logs'],
-    question:
-      'S1 led term 1, and was copying a second write, “sushi”, when it crashed. It stays down, and the other four hold an election.',
-    section: 'An uncommitted entry may survive or not',
-    hints: ['A winner needs three votes, including its own. Which servers would refuse each candidate?'],
-    reason:
-      'Every possible winner has the committed entries. Whether the other entries survive depends on who wins.',
-    exhibit: exhibit.log('The writes in each log, all from term 1', [
-      'S1: pizza, then sushi (crashed)',
-      'S2: pizza',
-      'S3: no writes',
-      'S4: pizza',
-      'S5: pizza, then sushi',
-    ]),
-    items: [
-      possibility('kept', 'Can “sushi” still become committed?').yes(
-        'S5 can win. It adds its no-op after “sushi”. Once a majority has that no-op, both are committed.',
-      ),
-      possibility('shorter', 'Can S2 win the election?').yes(
-        'S5 refuses, but S2, S3 and S4 are a majority. S2 then erases “sushi”, which was never committed.',
-      ),
-      possibility('lost', 'Can “pizza” be lost if S3 asks for votes first?').no(
-        'S2, S4 and S5 all refuse S3’s older log. Every server that can win has “pizza”.',
-      ),
-    ],
-  }),
   ask.transfer('early-answer', 'Reviewing a commit rule', {
     replaces: ['commit-rule', 'local-reads'],
     question:
@@ -131,32 +104,30 @@ export const quiz = [
       ),
     ],
   }),
-  ask.transfer('next-leader', 'Who can lead next', {
+  ask.possibilities('second-write', 'Pizza, and then sushi', {
+    replaces: ['matching-logs'],
     question:
-      'S1 led this Raft cluster of five servers in term 2, and has crashed. It stays down. Which servers could win the next election?',
-    section: 'A voter refuses an older log',
-    hints: [
-      'A server refuses a candidate whose log is older than its own. Count each candidate’s possible votes.',
-    ],
-    reason: 'A winner has every committed entry, but it needn’t have the longest log.',
-    exhibit: exhibit.log('The logs. All these entries are from term 2.', [
-      'S1: no-op, pizza, sushi',
-      'S2: no-op, pizza, sushi',
-      'S3: no-op, pizza',
-      'S4: no-op',
-      'S5: no-op',
+      'S1 led term 1, and was copying a second write, “sushi”, when it crashed. It stays down, and the other four hold an election.',
+    section: 'An uncommitted entry may survive or not',
+    hints: ['A winner needs three votes, including its own. Which servers would refuse each candidate?'],
+    reason:
+      'Every possible winner has the committed entries. Whether the other entries survive depends on who wins.',
+    exhibit: exhibit.log('The writes in each log, all from term 1', [
+      'S1: pizza, then sushi (crashed)',
+      'S2: pizza',
+      'S3: no writes',
+      'S4: pizza',
+      'S5: pizza, then sushi',
     ]),
-    isScale: true,
-    options: [
-      answer('none', 'None of them').wrong('Four servers are running, and a winner needs only three votes.'),
-      answer('longest', 'Only S2').wrong(
-        'A winner doesn’t need every vote. Its log must satisfy three voters, including itself.',
+    items: [
+      possibility('kept', 'Can “sushi” still become committed?').yes(
+        'S5 can win. It adds its no-op after “sushi”. Once a majority has that no-op, both are committed.',
       ),
-      answer('committed', 'S2 or S3').right(
-        'Both can get the votes of S4 and S5, and both have the committed “pizza”. “sushi” wasn’t committed, and may be lost.',
+      possibility('shorter', 'Can S2 win the election?').yes(
+        'S5 refuses, but S2, S3 and S4 are a majority. S2 then erases “sushi”, which was never committed.',
       ),
-      answer('any', 'Any of the four').wrong(
-        'Asking first isn’t enough. Voters compare the candidate’s log with their own.',
+      possibility('lost', 'Can “pizza” be lost if S3 asks for votes first?').no(
+        'S2, S4 and S5 all refuse S3’s older log. Every server that can win has “pizza”.',
       ),
     ],
   }),

@@ -82,7 +82,7 @@ export const timedPuzzles = definePuzzles(
     ],
     scenario: shopWithRaj,
     variant: anyLog,
-    healthy: 'The leader, S1, copies each order to every log. With two copies, it is saved (✓).',
+    healthy: 'An order in two logs is saved (✓). A server that stops hearing from S1 starts an election.',
     slider: 'cut',
     timeline: pizzaTimeline,
     settleUs: 500 * ms,

@@ -99,6 +99,35 @@ export const quiz = [
       ),
     ],
   }),
+  ask.breakingPoint('head-start', 'A head start in an election', variants.withFollowersApart, {
+    question:
+      'S1 wins term 1, crashes, and stays down. S2’s election timeout ends 455 ms before S3’s. A candidate waits at least 1 s for votes. What is the smallest one-way delay between S2 and S3 that splits the vote in term 2?',
+    section: 'Timeouts decide how soon you get a leader',
+    hints: ['What must reach S3 before its own timeout ends? Does S3’s answer have to arrive by then too?'],
+    reason:
+      'Only S2’s request must arrive within the 455 ms. S3 then gives its one vote to S2, and restarts its timer.',
+    label: 'Delay between S2 and S3',
+    unit: 'ms',
+    from: 40,
+    to: 600,
+    step: 40,
+    key: 480,
+    tolerance: 40,
+    safe: {
+      text: 'S2 wins term 2',
+      checks: [run.has({ ...elected, node: 'S2', contains: 2 })],
+      because:
+        'Then S2’s request arrives before S3 times out, so S3 votes for S2. That vote may come back later.',
+    },
+    broken: {
+      text: 'Each votes for itself',
+      checks: ['S2', 'S3'].map((node) =>
+        run.has({ ...savedTerm, node, contains: { currentTerm: 2, votedFor: node } }),
+      ),
+      because:
+        'A shorter delay is enough: S3 votes for itself as soon as its timeout ends without a request.',
+    },
+  }),
   ask.transfer('leader-only-job', 'A job that only the leader runs', {
     question:
       'Every server runs this code once a minute. `isLeader` returns the server’s own Raft role. Can two servers send the invoices at the same time?',

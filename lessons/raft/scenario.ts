@@ -1,4 +1,4 @@
-import { bothWays, cut, heal, ms, type Variant } from '#/course/author';
+import { bothWays, constantLatency, crash, cut, heal, ms, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/raft/scenarios/raft';
 
@@ -22,3 +22,11 @@ export const followerReachesS2: Variant = {
   ...noCrash,
   script: [isolateS3, { at: 6200 * ms, command: heal(bothWays('S3', 'S2')) }],
 };
+
+/** S1 leads, and crashes for good. With this seed, S2 times out 455 ms before S3. */
+export const withFollowersApart = (delayMs: number): Variant => ({
+  ...noCrash,
+  seed: 431,
+  rules: bothWays('S2', 'S3').map((way) => ({ ...way, rules: constantLatency(delayMs * ms) })),
+  script: [{ at: 2000 * ms, command: crash('S1') }],
+});

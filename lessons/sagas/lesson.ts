@@ -1,4 +1,4 @@
-import { answer, ask, claim, exhibit, option, run } from '#/course/author';
+import { answer, ask, claim, exhibit, option, possibility, run } from '#/course/author';
 import * as variants from './scenario';
 
 /** The site restarts with only “begun” in its log, whether or not it has asked the hotel, which is its last step. */
@@ -67,6 +67,36 @@ export const quiz = [
         'The crash doesn’t undo the flight. The restarted site has forgotten the trip, so it neither cancels the flight nor answers Nora.',
     },
   }),
+  ask.transfer('step-order', 'Ordering the steps of a saga', {
+    question:
+      'Any of these steps can be refused. The saga then compensates the finished steps. Which change lets it undo every failed order?',
+    exhibit: exhibit.config('gift-card-saga.yaml', [
+      'steps:',
+      '  - do: reserve_code',
+      '    undo: release_code',
+      '  - do: email_code_to_customer',
+      '    undo: none',
+      '  - do: charge_card',
+      '    undo: refund_card',
+    ]),
+    section: 'Undo every step that may have run',
+    hints: ['What does the customer have if the card is declined?'],
+    reason: 'Do last what you can’t undo.',
+    options: [
+      answer('email-last', 'Charge first, and then email.').right(
+        'If the card is declined, no code has left. If the email is refused, the saga can refund the card and release the code.',
+      ),
+      answer('retry-charge', 'Retry the charge until it works.').wrong(
+        'Retrying may never get a declined card to work, and the customer already has the code.',
+      ),
+      answer('parallel', 'Email and charge in parallel.').wrong(
+        'In parallel, the email can still leave while the charge is declined.',
+      ),
+      answer('transaction', 'Wrap the steps in a transaction.').wrong(
+        'A database transaction can’t take back an email.',
+      ),
+    ],
+  }),
   ask.transfer('release-handler', 'Reviewing a compensation', {
     question:
       'A saga calls `release` if `reserve` times out or a later step fails. It repeats `release` until it is confirmed. Each handler runs atomically, and messages can be late. What can go wrong?',
@@ -99,33 +129,58 @@ export const quiz = [
       ),
     ],
   }),
-  ask.transfer('step-order', 'Ordering the steps of a saga', {
+  ask.breakingPoint('slow-booking', 'A slow request for a flight', variants.withSlowBooking, {
     question:
-      'Any of these steps can be refused. The saga then compensates the finished steps. Which change lets it undo every failed order?',
-    exhibit: exhibit.config('gift-card-saga.yaml', [
-      'steps:',
-      '  - do: reserve_code',
-      '    undo: release_code',
-      '  - do: email_code_to_customer',
-      '    undo: none',
-      '  - do: charge_card',
-      '    undo: refund_card',
+      'A site books a flight, then a hotel. After 1.4 s without an answer, it sends one “cancel”. The airline cancels what it finds, and keeps no tombstones. Other messages take 0.35 s. How long must “book” take to reach the airline for Nora to keep only a flight?',
+    section: 'An undo can overtake what it undoes',
+    hints: ['A timeout alone does no harm. Which message must reach the airline first?'],
+    reason:
+      '“Cancel” arrives after 1.4 + 0.35 = 1.75 s. It undoes an earlier “book”, but leaves nothing that stops a later one.',
+    label: '“Book” takes',
+    unit: 's',
+    from: 0.4,
+    to: 2,
+    step: 0.1,
+    key: 1.8,
+    tolerance: 0.1,
+    safe: {
+      text: 'The whole trip, or nothing',
+      checks: [run.satisfies('all or nothing')],
+      because:
+        'Then “book” arrives first. Even if the site times out, its “cancel” finds the booking and undoes it.',
+    },
+    broken: {
+      text: 'Only the flight stays booked',
+      checks: [expectTrip('cancelled', 'flight')],
+      because: 'A shorter delay is enough: “book” only has to arrive after “cancel”.',
+    },
+  }),
+  ask.possibilities('confirm-then-log', 'Reviewing a phone contract', {
+    question:
+      'After a crash, this service restarts and undoes both steps of every order whose last log entry is `begun`. An undo is safe to repeat, and also works before its step.',
+    exhibit: exhibit.code('contract.ts', [
+      "await log.write(id, 'begun');",
+      'await numbers.reserve(id);',
+      'await billing.start(id);',
+      "await sms.send(id, 'Your number is ready');",
+      "await log.write(id, 'done');",
     ]),
-    section: 'Undo every step that may have run',
-    hints: ['What does the customer have if the card is declined?'],
-    reason: 'Do last what you can’t undo.',
-    options: [
-      answer('email-last', 'Charge first, and then email.').right(
-        'If the card is declined, no code has left. If the email is refused, the saga can refund the card and release the code.',
+    section: 'The site needs a log',
+    hints: ['For each crash, what does the log say, and what has the customer heard?'],
+    reason: 'Log the saga before its first step, and its outcome before you tell the customer.',
+    items: [
+      possibility('reserved', 'It crashes during line 2. Can the number stay reserved for ever?').no(
+        'The log already says `begun`, so the restart undoes the reservation, whether or not it has happened.',
       ),
-      answer('retry-charge', 'Retry the charge until it works.').wrong(
-        'Retrying may never get a declined card to work, and the customer already has the code.',
-      ),
-      answer('parallel', 'Email and charge in parallel.').wrong(
-        'In parallel, the email can still leave while the charge is declined.',
-      ),
-      answer('transaction', 'Wrap the steps in a transaction.').wrong(
-        'A database transaction can’t take back an email.',
+      possibility(
+        'told',
+        'It crashes just after line 4. Can the customer lose a number that was “ready”?',
+      ).yes('The log still says `begun`, so the restart undoes a contract that the customer relies on.'),
+      possibility(
+        'swapped',
+        'You swap lines 4 and 5. Can a crash leave a contract without its text message?',
+      ).yes(
+        'A crash can come between the two lines. That is the smaller harm, because no message promises something that is then undone.',
       ),
     ],
   }),

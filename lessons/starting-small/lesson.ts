@@ -10,6 +10,28 @@ const expectStoppedBy = (lostMessages: number) => [
 ];
 
 export const quiz = [
+  ask.predict('losses-to-stop', 'A shop without patterns', variants.noSafeguards, {
+    question:
+      'The shop has four workers and no timeouts. Twice, for 5 s, the link to Payments loses one message in five. How many lost messages stop the shop?',
+    pauseBefore: { type: 'command' },
+    section: 'Without a timeout, a short fault never ends',
+    isScale: true,
+    hints: ['What does a worker do if its answer never comes?', 'What do the other workers do meanwhile?'],
+    reason: 'Without a timeout, each lost message blocks a worker for ever.',
+    options: [
+      option('one', 'Just one', expectStoppedBy(1))
+        .because(
+          'A lost message blocks only the worker that waits for it. The others go on, which hides the problem.',
+        )
+        .rightIf('the shop has a single worker', variants.oneWorker),
+      option('few', 'A few', expectStoppedBy(4)).because('Four lost messages block all four workers.'),
+      option('never', 'It keeps selling', [run.satisfies('the shop is open')])
+        .because(
+          'A lost message costs more than its order: the worker that waits for it never serves another customer.',
+        )
+        .rightIf('the shop retries after a timeout', variants.timeouts),
+    ],
+  }),
   ask.transfer('first-call', 'Choosing the first call to fix', {
     replaces: ['incident-action'],
     question:
@@ -120,6 +142,31 @@ export const quiz = [
       ),
     ],
   }),
+  ask.breakingPoint('long-timeout', 'A generous timeout', variants.withTimeout, {
+    question:
+      'A shop has no idempotency keys, and never retries a charge. Paying takes 1.3 s. The warehouse is down, so the shop waits for that call’s timeout, and then says “thanks”. After 4 s without an answer, customers tap “Buy” again. What is the shortest timeout that charges them twice?',
+    section: 'Each release must be safe by itself',
+    hints: ['The customer waits for both calls. How much of the 4 s is left for the second?'],
+    reason:
+      'Paying leaves 4 − 1.3 = 2.7 s. With a longer timeout, the customer retries before the shop answers, and only a key makes that safe.',
+    label: 'The shop’s timeout',
+    unit: 's',
+    from: 1.5,
+    to: 6,
+    step: 0.25,
+    key: 2.75,
+    tolerance: 0.25,
+    safe: {
+      text: 'Each customer pays once',
+      checks: numbers({ paid: 10, chargedTwice: 0 }),
+      because: 'Then “thanks” arrives within 4 s, so no customer taps again.',
+    },
+    broken: {
+      text: 'Customers pay twice',
+      checks: numbers({ chargedTwice: { atLeast: 1 } }),
+      because: 'A shorter timeout is enough, because the customer’s 4 s also include the payment.',
+    },
+  }),
   ask.transfer('gift-card-releases', 'Two releases, a week apart', {
     question:
       'Your app asks a print shop to mail gift cards. A few requests and replies get lost. The print shop checks idempotency keys, if you send them. Which plan adds no new problem in either week?',
@@ -148,26 +195,33 @@ export const quiz = [
       ),
     ],
   }),
-  ask.predict('losses-to-stop', 'A shop without patterns', variants.noSafeguards, {
-    question:
-      'The shop has four workers and no timeouts. Twice, for 5 s, the link to Payments loses one message in five. How many lost messages stop the shop?',
-    pauseBefore: { type: 'command' },
-    section: 'Without a timeout, a short fault never ends',
-    isScale: true,
-    hints: ['What does a worker do if its answer never comes?', 'What do the other workers do meanwhile?'],
-    reason: 'Without a timeout, each lost message blocks a worker for ever.',
-    options: [
-      option('one', 'Just one', expectStoppedBy(1))
-        .because(
-          'A lost message blocks only the worker that waits for it. The others go on, which hides the problem.',
-        )
-        .rightIf('the shop has a single worker', variants.oneWorker),
-      option('few', 'A few', expectStoppedBy(4)).because('Four lost messages block all four workers.'),
-      option('never', 'It keeps selling', [run.satisfies('the shop is open')])
-        .because(
-          'A lost message costs more than its order: the worker that waits for it never serves another customer.',
-        )
-        .rightIf('the shop retries after a timeout', variants.timeouts),
-    ],
-  }),
 ];
+
+export const finalQuestion = ask.transfer('payout-job', 'A payout that hangs', {
+  question:
+    'This job sometimes hangs, because the bank’s reply gets lost. The bank checks idempotency keys, if you send them. You can release one change per week, and none may add a new problem. Which comes first?',
+  exhibit: exhibit.code('payout-job.ts', [
+    '// If this job throws, the queue runs it again.',
+    'async function payDriver({ driver, amount }) {',
+    '  await bank.transfer(driver, amount);',
+    '}',
+  ]),
+  section: 'Each release must be safe by itself',
+  hints: ['Suppose that the call times out after the bank has paid. What happens next?'],
+  reason:
+    'The timeout usually comes first. But if a timeout makes a program or a user repeat the call, the key must come before it.',
+  options: [
+    answer('key', 'A key that is the same in every run').right(
+      'The key repeats nothing. Next week’s timeout makes the queue run the job again, and the bank recognises the repeat.',
+    ),
+    answer('timeout', 'A timeout that throws after 10 s').wrong(
+      'The job would then throw after a lost reply. The queue runs it again, and the driver is paid twice.',
+    ),
+    answer('retry', 'One retry after a random wait').wrong(
+      'A call that hangs never gets to its retry, and any repeat can pay the driver twice.',
+    ),
+    answer('breaker', 'A circuit breaker around the call').wrong(
+      'A breaker counts calls that fail. It neither ends a call that hangs, nor makes a repeat safe.',
+    ),
+  ],
+});

@@ -1,6 +1,6 @@
 /** A shop with no safeguards, and eight fault scenarios. */
 
-import { lose, message, ms, type Variant } from '#/course/author';
+import { crash, lose, message, ms, restart, second, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/checkout/scenarios/starting-small';
 
@@ -31,3 +31,19 @@ export const lossyPayments: Variant = {
     ...[8, 9, 20, 21].map((nth) => lose(message('payments', 'shop', 'receipt', nth), 10 * ms)),
   ],
 };
+
+/** A charge and all messages take 1.3 s. Customers come far enough apart to find a free worker. */
+export const withTimeout = (seconds: number): Variant => ({
+  ...withSafeguards('none', 'timeouts', 'outbox'),
+  params: {
+    timeoutUs: seconds * second,
+    tries: 1,
+    chargeUs: 1220 * ms,
+    purchases: 10,
+    purchaseIntervalUs: 2 * second,
+  },
+  script: [
+    { at: 0, command: crash('warehouse') },
+    { at: 25 * second, command: restart('warehouse') },
+  ],
+});

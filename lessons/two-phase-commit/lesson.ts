@@ -80,30 +80,31 @@ export const quiz = [
       ),
     ],
   }),
-  ask.possibilities('resolve-by-hand', 'Resolving transactions by hand', {
-    replaces: ['finish-by-hand'],
+  ask.breakingPoint('slow-voter', 'A slow hotel', variants.withSlowHotel, {
     question:
-      'The coordinator is unreachable, but will come back. It may have aborted after a timeout. A “prepared” database has voted yes, and never gives up alone.',
-    exhibit: exhibit.log('What each database tells you', [
-      'tx  orders    stock      billing',
-      '51  prepared  committed  prepared',
-      '52  prepared  voted no   prepared',
-      '53  prepared  prepared   prepared',
-    ]),
-    section: 'A participant in doubt can only wait',
-    hints: ['For each row, ask whether both “commit” and “abort” could be in the coordinator’s log.'],
-    reason: 'You may finish a prepared transaction only if you can prove what the decision is, or must be.',
-    items: [
-      possibility('committed', 'Can you tell whether to commit or abort transaction 51?').yes(
-        'One database has committed, so the decision was to commit. Commit the other two.',
-      ),
-      possibility('voted-no', 'Can you tell whether to commit or abort transaction 52?').yes(
-        'After a no vote, the coordinator can never commit. Roll back the other two.',
-      ),
-      possibility('all-prepared', 'Can you tell whether to commit or abort transaction 53?').no(
-        'The coordinator may have logged a commit and told its client. Or it missed a vote, and logged an abort.',
-      ),
-    ],
+      'Nothing crashes. The airline votes yes at 0.2 s, but gives up after 3 s without a decision. The site waits 5 s for votes. Its decision reaches the airline 0.4 s after the last vote arrives. How late must the hotel’s yes arrive for Nora to get half a trip?',
+    section: 'A yes vote can’t be taken back',
+    hints: ['When does the airline give up? Does the site know that when it counts the votes?'],
+    reason:
+      'The airline gives up at 3.2 s, so the last vote must arrive by 2.8 s. One slow participant keeps the others in doubt.',
+    label: 'The hotel’s vote arrives',
+    unit: 's',
+    from: 1.25,
+    to: 4.75,
+    step: 0.25,
+    key: 3,
+    tolerance: 0.25,
+    safe: {
+      text: 'Nora gets room and seat',
+      checks: expectStatuses('committed', 'committed'),
+      because: 'Then “commit” still reaches the airline before it gives up at 3.2 s.',
+    },
+    broken: {
+      text: 'Nora gets only the room',
+      checks: expectStatuses('committed', 'gave up'),
+      because:
+        'An earlier vote is enough. The site still counts the airline’s yes, and its “commit” needs 0.4 s more.',
+    },
   }),
   ask.predict('participant-restarts', 'Restarting a blocked participant', variants.airlineRestarts, {
     question:
@@ -141,5 +142,30 @@ export const quiz = [
       because:
         'The restarted airline finds its yes vote on disk, but no decision. It keeps the lock until the site tells it to abort.',
     },
+  }),
+  ask.possibilities('resolve-by-hand', 'Resolving transactions by hand', {
+    replaces: ['finish-by-hand'],
+    question:
+      'The coordinator is unreachable, but will come back. It may have aborted after a timeout. A “prepared” database has voted yes, and never gives up alone.',
+    exhibit: exhibit.log('What each database tells you', [
+      'tx  orders    stock      billing',
+      '51  prepared  committed  prepared',
+      '52  prepared  voted no   prepared',
+      '53  prepared  prepared   prepared',
+    ]),
+    section: 'A participant in doubt can only wait',
+    hints: ['For each row, ask whether both “commit” and “abort” could be in the coordinator’s log.'],
+    reason: 'You may finish a prepared transaction only if you can prove what the decision is, or must be.',
+    items: [
+      possibility('committed', 'Can you tell whether to commit or abort transaction 51?').yes(
+        'One database has committed, so the decision was to commit. Commit the other two.',
+      ),
+      possibility('voted-no', 'Can you tell whether to commit or abort transaction 52?').yes(
+        'After a no vote, the coordinator can never commit. Roll back the other two.',
+      ),
+      possibility('all-prepared', 'Can you tell whether to commit or abort transaction 53?').no(
+        'The coordinator may have logged a commit and told its client. Or it missed a vote, and logged an abort.',
+      ),
+    ],
   }),
 ];

@@ -85,7 +85,7 @@ export default defineSandbox({
   replays: 'lock-the-last-seat',
   attack: ['crash site from 300ms'],
   rules: 'Try to leave Nora with half a trip.',
-  healthy: 'Both vote yes, so the site commits. Ben hears “sold out”.',
+  healthy: 'Hotel and airline vote “yes”, so the site books both (“commit”). Ben hears “sold out”.',
   scenario: adapt(healthyTrip, { stop: { atUs: 3500 * ms } }),
   slider: 'downtime',
   timeline,

@@ -67,3 +67,10 @@ export const bothRestartAfterAbort: Variant = {
   knobs: { 'gives-up': false, 'hotel-full': true },
   script: restartAirline,
 };
+
+/** The hotel gets “prepare” late, so that its vote reaches the site at this time instead of at 380 ms. */
+export const withSlowHotel = (voteSeconds: number): Variant => ({
+  knobs: { downtime: 0, limit: 3 },
+  params: { voteTimeoutUs: 5 * second },
+  script: [inFlight(delay(message('site', 'hotel', 'prepare'), voteSeconds * second - 380 * ms))],
+});
