@@ -20,7 +20,7 @@ const printRequest = (from: string) => ({ type: 'delivered', kind: 'print', from
 export const quiz = [
   ask.predict('heartbeats-cut-off', 'When the heartbeats stop', variants.cutOff, {
     question:
-      'Workers send heartbeats, the visibility timeout is 3 s, and the printer prints every request. Worker A gets a 4 s job, loses its link to the queue, and keeps working. B is idle. What happens?',
+      'Workers send heartbeats, the visibility timeout is 3 s, and the printer prints every request. Worker A gets a 4 s job, loses its link to the queue, and keeps working. Worker B is idle. What happens?',
     pauseBefore: { type: 'command', verb: 'cut' },
     section: 'Heartbeats let a short timeout cover a long job',
     isScale: true,

@@ -134,7 +134,7 @@ export const quiz = [
   }),
   ask.transfer('two-renames', 'Renaming a file twice', {
     question:
-      'A user renames a file twice. The app shows each name at once, and retries each change with its own idempotency key. It now shows “Final”, marked as saved. Which change prevents this?',
+      'A user renames a file twice. The app shows each name at once, and retries each change with its own idempotency key. It ends with “Final”, marked as saved. Which change keeps the server from ending with another name?',
     exhibit: exhibit.log('Server log', [
       '12:00:03  key 2  name = "Final"  200 OK',
       '12:00:05  key 1  name = "Draft"  200 OK',

@@ -74,6 +74,35 @@ export const quiz = [
         'Two servers can’t elect a leader, so Bob waits. With S4 there are three, and only S3 can win, because it refuses the older logs.',
     },
   }),
+  ask.transfer('next-leader', 'Who can lead next', {
+    question:
+      'S1 led this Raft cluster of five servers in term 2, and has crashed. It stays down. Which servers could win the next election?',
+    section: 'A voter refuses an older log',
+    hints: [
+      'A server refuses a candidate whose log is older than its own. Count each candidate’s possible votes.',
+    ],
+    reason: 'A winner has every committed entry, but it needn’t have the longest log.',
+    exhibit: exhibit.log('The logs. All these entries are from term 2.', [
+      'S1: no-op, pizza, sushi',
+      'S2: no-op, pizza, sushi',
+      'S3: no-op, pizza',
+      'S4: no-op',
+      'S5: no-op',
+    ]),
+    isScale: true,
+    options: [
+      answer('none', 'None of them').wrong('Four servers are running, and a winner needs only three votes.'),
+      answer('longest', 'Only S2').wrong(
+        'A winner doesn’t need every vote. Its log must satisfy three voters, including itself.',
+      ),
+      answer('committed', 'S2 or S3').right(
+        'Both can get the votes of S4 and S5, and both have the committed “pizza”. “sushi” wasn’t committed, and may be lost.',
+      ),
+      answer('any', 'Any of the four').wrong(
+        'Asking first isn’t enough. Voters compare the candidate’s log with their own.',
+      ),
+    ],
+  }),
   ask.transfer('early-answer', 'Reviewing a commit rule', {
     replaces: ['commit-rule', 'local-reads'],
     question:
@@ -128,36 +157,6 @@ export const quiz = [
       ),
       possibility('lost', 'Can “pizza” be lost if S3 asks for votes first?').no(
         'S2, S4 and S5 all refuse S3’s older log. Every server that can win has “pizza”.',
-      ),
-    ],
-  }),
-  ask.transfer('leader-reads', 'Reading from the leader’s memory', {
-    question: 'Reads must return the latest committed write. Can this Raft server return a stale value?',
-    exhibit: exhibit.code('read.ts', [
-      'function read(key) {',
-      "  if (this.role === 'leader') {",
-      '    // all entries that this server knows',
-      '    // to be committed are applied',
-      '    return this.state.get(key);',
-      '  }',
-      '  throw new NotLeaderError();',
-      '}',
-    ]),
-    section: 'A read needs a majority too',
-    hints: ['How does a leader find out that it has been replaced?'],
-    reason: 'Before it answers a read, a leader must check with a majority that it still leads.',
-    options: [
-      answer('deposed', 'Yes, if it is cut off from the majority.').right(
-        'The others can elect a new leader and commit writes. Until this server notices, its role still says “leader”.',
-      ),
-      answer('follower', 'Yes, if one follower’s log is behind.').wrong(
-        'The read doesn’t use a follower’s state. A slow follower doesn’t make the leader’s state old.',
-      ),
-      answer('one-leader', 'No, a term has at most one leader.').wrong(
-        'That is true for each term. It doesn’t say that this server’s term is the latest.',
-      ),
-      answer('has-all', 'No, a leader has all committed entries.').wrong(
-        'It has all entries that were committed when it was elected. It doesn’t have those of a later leader.',
       ),
     ],
   }),
