@@ -16,57 +16,6 @@ export const claims = [
 const userLeaves = { type: 'completed', outcome: 'unknown' } as const;
 
 export const quiz = [
-  ask.breakingPoint('how-much-slower', 'A database with room to spare', variants.evenlySlower, {
-    question:
-      '50 users come per second, and each waits 1 s. The database can handle 160 requests per second, and then slows down for good. It queues up to 100, and takes the oldest first. At which slowdown does nobody get an answer in time any more?',
-    chart,
-    section: 'Why zero, and not 28?',
-    hints: ['When does the queue start to grow? What stops it before its wait is 1 s?'],
-    reason:
-      'Beyond 3.2×, the database handles fewer than 50 requests per second. Even a small excess makes the queue grow until every answer is late.',
-    label: 'Database slower',
-    unit: '×',
-    from: 1,
-    to: 10,
-    step: 1,
-    key: 4,
-    tolerance: 0,
-    safe: {
-      text: 'Users still get answers',
-      checks: [run.measures('goodput', [11, 13], { atLeast: 1 })],
-      because: 'At that speed, the database still handles more than the 50 requests per second that arrive.',
-    },
-    broken: {
-      text: 'Every answer is too late',
-      checks: [run.measures('goodput', [11, 13], { atMost: 0 })],
-      because:
-        'Less is enough. A single request needn’t take 1 s: it is the wait in the queue that makes it late.',
-    },
-  }),
-  ask.transfer('remaining-time', 'Passing on a deadline', {
-    question:
-      'A caller will wait for 2,000 ms. Authentication takes 700 ms today. The search service skips work that it can’t finish within `timeoutMs`. Ignoring network time, what should line 5 send?',
-    exhibit: exhibit.code('handler.ts', [
-      'async function handle(request) {',
-      '  // request.timeoutMs is 2000',
-      '  await authenticate(request);',
-      '  return search(request.query, {',
-      '    timeoutMs: request.timeoutMs,',
-      '  });',
-      '}',
-    ]),
-    section: 'Skip the work that can’t finish in time',
-    hints: ['How much longer will the caller wait when the search begins?'],
-    reason: 'Pass on the time that is left, not the time that you were given.',
-    isScale: true,
-    options: [
-      answer('left', '1,300 ms').right(
-        'The caller has already waited for 700 ms. Any answer after another 1,300 ms is too late.',
-      ),
-      answer('same', '2,000 ms').wrong('The caller’s timer didn’t start again when the search began.'),
-      answer('sum', '2,700 ms').wrong('The caller doesn’t wait longer because authentication was slow.'),
-    ],
-  }),
   ask.predict('a-little-too-slow', 'How an overload builds up', variants.twiceAsSlow, {
     question:
       '50 users come per second, and each waits 1 s. The database will slow to 42 requests per second. It queues up to 100, and takes the oldest first. How many users get an answer in time?',
@@ -111,6 +60,30 @@ export const quiz = [
         'The requests that the database can’t handle yet wait in its queue. It is fast again before any of them has waited 1 s.',
     },
   }),
+  ask.transfer('remaining-time', 'Passing on a deadline', {
+    question:
+      'A caller will wait for 2,000 ms. Authentication takes 700 ms today. The search service skips work that it can’t finish within `timeoutMs`. Ignoring network time, what should line 5 send?',
+    exhibit: exhibit.code('handler.ts', [
+      'async function handle(request) {',
+      '  // request.timeoutMs is 2000',
+      '  await authenticate(request);',
+      '  return search(request.query, {',
+      '    timeoutMs: request.timeoutMs,',
+      '  });',
+      '}',
+    ]),
+    section: 'Skip the work that can’t finish in time',
+    hints: ['How much longer will the caller wait when the search begins?'],
+    reason: 'Pass on the time that is left, not the time that you were given.',
+    isScale: true,
+    options: [
+      answer('left', '1,300 ms').right(
+        'The caller has already waited for 700 ms. Any answer after another 1,300 ms is too late.',
+      ),
+      answer('same', '2,000 ms').wrong('The caller’s timer didn’t start again when the search began.'),
+      answer('sum', '2,700 ms').wrong('The caller doesn’t wait longer because authentication was slow.'),
+    ],
+  }),
   ask.possibilities('late-thumbnails', 'A busy service with no answers', {
     question:
       'Clients give up after 2 s and don’t retry. This service gets 120 requests per second and completes 100. You want most clients to get an answer in time. Judge each change on its own.',
@@ -135,5 +108,31 @@ export const quiz = [
         'The newest request has hardly waited, so its client is still there. Nearly 100 clients per second get an answer in time.',
       ),
     ],
+  }),
+  ask.breakingPoint('outgrown-margin', 'Deadlines on a slow day', variants.withWorkTime, {
+    question:
+      '50 users come per second, and each leaves after 1 s. The database takes the oldest request first, but skips any request that has at most 70 ms left. What is the smallest work time per request at which, after a few seconds, no user gets an answer?',
+    chart,
+    section: 'Skip the work that can’t finish in time',
+    hints: ['In an overload, how much time is left for the oldest request that isn’t skipped?'],
+    reason:
+      'In an overload, each request starts with just over 70 ms left. So the margin, not the user’s 1 s, must cover the work.',
+    label: 'Work per request',
+    unit: 'ms',
+    from: 10,
+    to: 810,
+    step: 40,
+    key: 90,
+    tolerance: 40,
+    safe: {
+      text: 'Users still get answers',
+      checks: [run.measures('goodput', [6, 13], { atLeast: 15 })],
+      because: 'A request starts only with more than 70 ms left, which is enough for that work.',
+    },
+    broken: {
+      text: 'Every answer is too late',
+      checks: [run.measures('goodput', [6, 13], { atMost: 0 })],
+      because: 'Less is enough: a request has spent most of its 1 s in the queue before its work starts.',
+    },
   }),
 ];

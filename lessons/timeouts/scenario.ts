@@ -1,4 +1,4 @@
-import { second, set, type Variant } from '#/course/author';
+import { ms, second, set, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/cascade/scenarios/timeouts';
 
@@ -17,8 +17,8 @@ export const withMargin = (minRemainingUs: number): Variant => ({
 /** Every request takes equally long, so that a queue's length gives its wait. */
 export const evenWork: Variant = { params: { workDistribution: 'constant' } };
 
-/** The database needs 6.25 ms for each request, until it slows down. */
-export const evenlySlower = (slowdown: number): Variant => ({
-  knobs: { slowdown },
-  params: { ...evenWork.params, databaseWorkUs: 6_250 },
+/** Requests arrive at equal intervals, and the database keeps a margin of 70 ms. */
+export const withWorkTime = (workMs: number): Variant => ({
+  knobs: { ...deadlinePropagation.knobs, slowdown: 1 },
+  params: { ...evenWork.params, arrivals: 'regular', databaseWorkUs: workMs * ms, minRemainingUs: 70 * ms },
 });
