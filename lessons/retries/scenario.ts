@@ -1,4 +1,4 @@
-import type { Variant } from '#/course/author';
+import { bothWays, constantLatency, ms, second, set, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/service/scenarios/retries';
 
@@ -13,3 +13,12 @@ export const smallerCrowd: Variant = {
   knobs: { wait: 'fixed', 'first-wait': 4, phones: 60 },
   params: { queueCapacity: 19 },
 };
+
+/** The service is down from the start, and the phones double their wait without jitter. */
+export const withOutage = (seconds: number): Variant => ({
+  knobs: { phones: 25 },
+  rules: bothWays('phones', 'service').map((link) => ({ ...link, rules: constantLatency(500 * ms) })),
+  workload: [{ id: 'reconnect', at: 0, node: 'phones', op: { f: 'reconnect' } }],
+  params: { rejectsAll: seconds > 0 },
+  script: [{ at: seconds * second, command: set('rejectsAll', false) }],
+});

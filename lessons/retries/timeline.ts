@@ -27,3 +27,6 @@ export const waveChart = {
   max: 100,
   series: [{ effect: 'burst attempt', label: 'sent', tone: 'stored' }],
 } as const;
+
+/** Shows the pauses between the calls of the quiz's 25 phones, beside the outage. */
+export const outageChart = { ...waveChart, stepUs: second, max: 25, band: chart.band };
