@@ -81,6 +81,31 @@ export const quiz = [
       ),
     ],
   }),
+  ask.breakingPoint('slow-charge', 'A charge that gets slower', variants.withChargeTime, {
+    question:
+      'Payments looks up the key, charges the card if the key is new, and then saves the key. Each message takes 50 ms. After 250 ms without a receipt, the phone retries with the same key. What is the shortest charge time at which Nora pays twice?',
+    section: 'Two tries can both pass the look-up',
+    hints: ['When does the retry reach Payments? When is the key saved?'],
+    reason:
+      'The retry arrives 250 ms after the first try. If the charge takes longer, its key isn’t saved yet, so both tries charge.',
+    label: 'A charge takes',
+    unit: 'ms',
+    from: 20,
+    to: 300,
+    step: 20,
+    key: 260,
+    tolerance: 20,
+    safe: {
+      text: 'Nora pays $10',
+      checks: [...expectPaid(10)],
+      because: 'Then the key is saved before a retry can arrive. A retry alone does no harm.',
+    },
+    broken: {
+      text: 'Nora pays $20',
+      checks: [...expectPaid(20)],
+      because: 'A shorter charge is enough. The same key doesn’t help while that key isn’t saved yet.',
+    },
+  }),
   ask.possibilities('stuck-purchases', 'Purchases with no result', {
     question:
       'Your payment provider charges once per key, and remembers each key for 24 hours. These purchases still have no result. No customer may pay twice.',
@@ -164,3 +189,29 @@ export const quiz = [
     ],
   }),
 ];
+
+export const finalQuestion = ask.transfer('keys-per-region', 'Retrying in another region', {
+  question:
+    'A payment times out, and the app retries it 5 s later with the same key. Which retry can charge the card a second time?',
+  exhibit: exhibit.proposal('Design note: payments in two regions', [
+    'Europe and America each have several servers and one database. The two databases share nothing.',
+    'A server saves the key and the charge in one transaction, in its region’s database. The key has a unique index, and is kept for a week.',
+  ]),
+  section: 'Save the key and the charge as one step',
+  hints: ['For each retry, ask whether its database can know the key.'],
+  reason: 'A key protects a payment only where it is saved. Every try must reach the same store of keys.',
+  options: [
+    answer('server', 'One that reaches another server in the same region').wrong(
+      'The servers of a region share a database, so that server finds the key too.',
+    ),
+    answer('region', 'One that reaches a server in the other region').right(
+      'That region’s database has never seen the key, so the retry looks like a new purchase.',
+    ),
+    answer('race', 'One that reaches the same server during the charge').wrong(
+      'The unique index makes the retry wait for the first transaction, and rejects it if that commits.',
+    ),
+    answer('crash', 'One that reaches the same server after a crash').wrong(
+      'The transaction saved both the key and the charge, or neither. In both cases, the card is charged once.',
+    ),
+  ],
+});

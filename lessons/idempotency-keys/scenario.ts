@@ -97,3 +97,9 @@ export const reusesUnsavedKey: Variant = {
   ...reusesKey,
   knobs: { ...reusesKey.knobs, 'saves-key': 'never' },
 };
+
+/** Nothing fails, and the phone retries once, after 250 ms. */
+export const withChargeTime = (chargeMs: number): Variant => ({
+  knobs: { crashes: false, retries: 1 },
+  params: { timeoutUs: 250 * ms, workUs: chargeMs * ms },
+});
