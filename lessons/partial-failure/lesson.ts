@@ -21,7 +21,7 @@ export const claims = [
 export const quiz = [
   ask.predict('bet', 'A crash that doesn’t last', variants.quickRestart, {
     question:
-      'The monitor asks every 0.5 s, and declares a server dead after 4 missed answers in a row. A crashes, and restarts after 1 s. B pauses for 4 s. C is cut off for 1 s. Which are ever declared dead?',
+      'The monitor asks every 0.5 s, and declares a server dead after 4 missed answers in a row. Server A crashes, and is back in 1 s. B pauses for 4 s. C is cut off for 1 s. Which are ever declared dead?',
     pauseBefore: { type: 'crashed' },
     section: 'Tune the monitor',
     hints: [
@@ -33,7 +33,7 @@ export const quiz = [
       'The monitor measures only how long a silence lasts. It can miss a real crash, and report a false one.',
     options: [
       option('only-a', 'Only A', expectDeclaredDead('A'))
-        .because('Only A crashed, but the monitor can’t see that. A is back after 2 missed answers.')
+        .because('Only A crashed, but the monitor can’t see that. Server A is back after 2 missed answers.')
         .rightIf('A stays down, and B pauses for only 1 s', { knobs: { unplugged: 1, frozen: 1 } }, [
           'down',
           'frozen',
@@ -41,8 +41,8 @@ export const quiz = [
       option('only-b', 'Only B', expectDeclaredDead('B')).because(
         'Only B is silent for 4 answers in a row. The monitor never reports the real crash.',
       ),
-      option('a-and-b', 'A and B', expectDeclaredDead('A', 'B'))
-        .because('A misses only 2 answers. To the monitor, that crash looks like C’s short silence.')
+      option('a-and-b', 'Servers A and B', expectDeclaredDead('A', 'B'))
+        .because('Server A misses only 2 answers. To the monitor, that crash looks like C’s short silence.')
         .rightIf('A needs 4 s to restart', variants.slowRestart),
       option('all', 'All three', expectDeclaredDead('A', 'B', 'C'))
         .because('All three go silent, but A and C answer again before the 4th missed answer.')
@@ -53,11 +53,11 @@ export const quiz = [
       variant: { knobs: { down: 3, unplugged: 1, limit: 10 } },
       changes: ['down', 'limit'],
       question:
-        'The monitor asks every 0.5 s, and declares a server dead after 10 missed answers in a row. A crashes, and restarts after 3 s. B pauses for 4 s. C is cut off for 1 s. Which are ever declared dead?',
+        'The monitor asks every 0.5 s, and declares a server dead after 10 missed answers in a row. Server A crashes, and is back in 3 s. B pauses for 4 s. C is cut off for 1 s. Which are ever declared dead?',
       options: [
         option('none', 'None of them', expectDeclaredDead()),
         option('only-a', 'Only A', expectDeclaredDead('A')),
-        option('a-and-b', 'A and B', expectDeclaredDead('A', 'B')),
+        option('a-and-b', 'Servers A and B', expectDeclaredDead('A', 'B')),
         option('all', 'All three', expectDeclaredDead('A', 'B', 'C')),
       ],
       key: 'none',
@@ -96,6 +96,33 @@ export const quiz = [
         'That would be a useful protection, but this monitor judges each server separately.',
       ),
     ],
+  }),
+  ask.breakingPoint('slow-answers', 'A slow link to a healthy server', variants.withDelayToB, {
+    question:
+      'The monitor asks every 0.7 s, and an answer counts only if it arrives before the next question is sent. After 4 misses in a row, a server is declared dead. Nothing crashes or gets lost. What is the smallest one-way delay at which server B is declared dead?',
+    replaces: ['failure-class'],
+    section: 'Silence doesn’t say why',
+    hints: ['If one answer is too late on this link, what happens to the next one?'],
+    reason:
+      'Above 350 ms each way, every answer comes too late. Allowing more misses helps against a short pause, but not against a lasting delay.',
+    label: 'One-way delay to B',
+    unit: 'ms',
+    from: 100,
+    to: 2000,
+    step: 100,
+    key: 400,
+    tolerance: 100,
+    safe: {
+      text: 'No false alarm',
+      checks: [...expectDeclaredDead()],
+      because: 'With that delay, each answer is back before the next question is sent.',
+    },
+    broken: {
+      text: 'Server B is declared dead',
+      checks: [...expectDeclaredDead('B')],
+      because:
+        'Less is enough. No answer has to be 4 questions late: 4 answers that are each a little late will do.',
+    },
   }),
   ask.transfer('silent-worker', 'Reading a monitor’s log', {
     question:
@@ -190,26 +217,33 @@ export const quiz = [
       ).no('Whatever you choose, a pause can be longer. Here B misses 10 answers, and is still alive.'),
     ],
   }),
-  ask.transfer('failure-class', 'Name the failure', {
-    question: 'A monitor expects server B’s answers within 0.4 s. Which class describes B’s failure best?',
-    exhibit: exhibit.log('Both logs, merged', [
-      '10.0 monitor: asks B, question 7',
-      '10.4 monitor: no answer from B',
-      '13.0 B: GC pause ends',
-      '13.0 B: answers question 7',
-      '13.1 monitor: gets answer 7',
-    ]),
-    section: 'Silence doesn’t say why',
-    hints: ['Did the answer arrive? Was anything wrong with it?'],
-    reason:
-      'A crash stops a server, an omission loses a message, and a timing failure delays it. A Byzantine server may send anything.',
-    options: [
-      answer('crash', 'A crash').wrong('B kept its memory, and went on where it had stopped.'),
-      answer('omission', 'An omission failure').wrong('Both the question and its answer arrived.'),
-      answer('timing', 'A timing failure').right(
-        'The right answer came, but too late. At 10.4 s, the monitor couldn’t tell that from a crash.',
-      ),
-      answer('byzantine', 'A Byzantine failure').wrong('B followed its program, and said nothing false.'),
-    ],
-  }),
 ];
+
+export const finalQuestion = ask.transfer('shared-disk', 'Moving a disk to a standby', {
+  question:
+    'Two servers that write to this disk at the same time would corrupt it. Which step, added before step 2, makes the plan safe?',
+  exhibit: exhibit.proposal('Runbook: the file server is silent', [
+    '1. Wait until the file server has missed its heartbeats for 60 s.',
+    '2. Let the standby server write to the same network disk.',
+  ]),
+  section: 'A “dead” server can come back',
+  hints: [
+    'Suppose that the old server is only paused, and continues after step 2. What stops its next write?',
+  ],
+  reason:
+    'Silence can’t prove that a server has stopped. Before you replace it, make sure that it can do no harm if it returns.',
+  options: [
+    answer('ask', 'Send the old server a command to shut down.').wrong(
+      'A paused or cut-off server may get that command late or never, and can write until then.',
+    ),
+    answer('confirm', 'Have a second monitor confirm that the old server is silent.').wrong(
+      'A paused server is silent for every monitor, and then continues.',
+    ),
+    answer('revoke', 'Have the disk confirm that it refuses the old server.').right(
+      'The old server may still be running, but it can no longer write. You don’t need to know whether it is dead.',
+    ),
+    answer('dns', 'Point the file server’s DNS name at the standby.').wrong(
+      'That sends new clients to the standby. The old server can still finish the writes that it has begun.',
+    ),
+  ],
+});

@@ -83,7 +83,7 @@ export const patience = picture.callTree({
       })),
   },
   verdict: (facts) => [
-    `A’s crash is noticed after ${facts.number('secondsSinceCrash')} s.`,
+    `Server A’s crash is noticed after ${facts.number('secondsSinceCrash')} s.`,
     facts.number('falseAlarms') > 0
       ? 'B is declared dead in the same moment, although it is alive.'
       : 'B is back before the limit, so there is no false alarm.',

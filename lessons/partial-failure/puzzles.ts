@@ -69,7 +69,7 @@ const missesAtMost = (count: number) =>
   SERVERS.map((server) => run.has(timeoutOf(server), { atMost: count }));
 const findsCrash = keyMoment(
   { after: deadVerdict },
-  'A has been down for {secondsSinceCrash} s, and is now declared dead.',
+  'Server A has been down for {secondsSinceCrash} s, and is now declared dead.',
   hasCrashed,
   isFound,
 );
@@ -210,7 +210,7 @@ export default definePuzzles(
           findsCrash,
           keyMoment(
             4000 * ms,
-            'A has been down for 3 s, and still isn’t declared dead.',
+            'Server A has been down for 3 s, and still isn’t declared dead.',
             hasCrashed,
             not(isFound),
           ),
@@ -261,7 +261,8 @@ export default definePuzzles(
     title: 'Make both verdicts wrong',
     situation:
       'A monitor asks servers A and B three times if they are there. Two missed answers in a row mean “dead”. An answer to the latest question means “alive”.',
-    rules: 'Make the monitor wrong about both servers. “Crash A” appears when A is “dead”.',
+    rules:
+      'First get server A declared “dead”. Only then can you crash it. Then make the monitor call the crashed A “alive”, and the running B “dead”.',
     concept: 'Unreliable failure detector',
     hints: [
       'The monitor never sees the servers. It sees only the answers that you deliver.',
@@ -322,7 +323,7 @@ export default definePuzzles(
     ],
     explanations: [
       say(
-        'B answered every question, but its answers didn’t reach the monitor: silence doesn’t prove a crash. A’s last answer arrived after A had crashed: a heartbeat proves only that a server was running when it sent it.',
+        'B answered every question, but its answers didn’t reach the monitor: silence doesn’t prove a crash. Server A’s last answer arrived after A had crashed: a heartbeat proves only that a server was running when it sent it.',
       ),
     ],
     deadEnds: [
@@ -390,7 +391,7 @@ export default definePuzzles(
         keyMoments: [
           keyMoment(
             { after: orderStop },
-            'A gets no more orders, but {stuckOrders} are already stuck there.',
+            'Server A gets no more orders, but {stuckOrders} are already stuck there.',
             hasCrashed,
             run.counts('stuckOrders', { atLeast: 2 }),
           ),

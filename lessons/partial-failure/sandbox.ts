@@ -134,7 +134,7 @@ export default defineSandbox({
             ),
             keyMoment: keyMoment(
               { before: deadVerdict },
-              'A has long been down, but it still gets orders.',
+              'Server A has long been down, but it still gets orders.',
               run.counts('stuckOrders', { atLeast: 5 }),
             ),
           },

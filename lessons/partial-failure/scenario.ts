@@ -57,3 +57,10 @@ export const withOrders: Variant = {
   ),
   params: { readinessLimit: 2 },
 };
+
+/** The monitor asks every 0.7 s, and waits for each answer almost until its next question. */
+export const withDelayToB = (delayMs: number): Variant => ({
+  knobs: noFaults,
+  params: { intervalUs: 700 * ms, timeoutUs: 690 * ms },
+  rules: getMonitorLinks('B').map((link) => ({ ...link, rules: constantLatency(delayMs * ms) })),
+});
