@@ -29,7 +29,7 @@ export const optionalPuzzles = definePuzzles(
     situation:
       'The server with the 3 s lease reads a restaurant’s table, and books it if free. The storage checks fencing tokens only on bookings, and refuses one lower than the last.',
     rules:
-      'Make both servers book. A has just read “free”, and B is next. You may freeze A, and delay B’s messages.',
+      'Make both servers book. Server A has just read “free”, and B is next. You may freeze A, and delay B’s messages.',
     concept: 'Fence the reads too',
     hints: [
       'When does the storage learn that token 2 exists?',
@@ -53,16 +53,16 @@ export const optionalPuzzles = definePuzzles(
     goals: [goal('Nora and Bob have the table', 'The table isn’t booked twice', isBookedTwice)],
     explanations: [
       say(
-        'A woke between B’s read and B’s booking. The tokens arrived in order, 1 and then 2, so the storage refused nothing, but B’s “free” was out of date. B’s read must raise the stored token to 2, so that the storage refuses A from then on.',
+        'Server A woke between B’s read and B’s booking. The tokens arrived in order, 1 and then 2, so the storage refused nothing, but B’s “free” was out of date. B’s read must raise the stored token to 2, so that the storage refuses A from then on.',
       ),
     ],
     deadEnds: [
-      say('A booked before B had read the table, so B can only read “taken”.', isNoraFirst),
+      say('Server A booked before B had read the table, so B can only read “taken”.', isNoraFirst),
       say(
         'B’s booking has shown token 2 to the storage, which refuses A’s token 1 from then on.',
         isBookedOnce,
       ),
-      say('A woke while it still had the lease, so it books before B can read.'),
+      say('Server A woke while it still had the lease, so it books before B can read.'),
     ],
     outcomes: [
       doubleBooking,
@@ -98,7 +98,7 @@ export const optionalPuzzles = definePuzzles(
     situation:
       'Two servers each take a lease, read a restaurant’s table, and book it if free. The storage checks and saves the fencing token of every read and every booking.',
     rules:
-      'Make both servers book. A has token 1, and B will soon ask for the lease. You may replace the lock service with an empty one.',
+      'Make both servers book. Server A has token 1, and B will soon ask for the lease. You may replace the lock service with an empty one.',
     concept: 'Tokens must not repeat',
     hints: [
       'Which token does an empty lock service give out first?',

@@ -28,7 +28,7 @@ export const repair = picture.timeline({
   until: 5500 * ms,
   messages: { book: 'table?', answer: 'yes' },
   bands: [{ ...leaderBands[0], until: stepDown }, leaderBands[1]],
-  notes: [{ at: stepDown, title: 'The network is back.', text: 'A steps down, too late.' }],
+  notes: [{ at: stepDown, title: 'The network is back.', text: 'Server A steps down, too late.' }],
   verdict: () => ['One leader again, but still two bookings.', 'Both guests have already heard “yes”.'],
   caption: 'The dashed line is the partition.',
   checks: [{ expect: [run.violates(BOOKED_ONCE), run.has(stepDown)] }],
@@ -79,7 +79,7 @@ export const majority = picture.timeline({
       at: { type: 'dropped', from: 'A', to: 'C', kind: 'store' },
       row: 'A',
       title: 'One of three.',
-      text: 'A must not confirm.',
+      text: 'Server A must not confirm.',
       tone: 'waiting',
     },
     {
@@ -147,14 +147,17 @@ function getStorageCard(facts: PictureRun): PictureCard {
 
 function describeFreeze(facts: PictureRun): Wording {
   if (facts.number('bookings') > 1)
-    return ['The table is booked twice.', 'A’s lease ended after the check, and before the booking.'];
+    return ['The table is booked twice.', 'Server A’s lease ended after the check, and before the booking.'];
   if (wasRefused(facts))
     return ['Only Bob gets the table.', 'The storage has seen token 2, so it refuses A’s token 1.'];
   if (facts.count({ type: 'sent', from: 'A', kind: 'write' }) > 0)
-    return ['Only Nora gets the table.', 'A had booked before it froze.'];
+    return ['Only Nora gets the table.', 'Server A had booked before it froze.'];
   return facts.history.requests.some(({ observation }) => observation?.value === 'lease is over')
-    ? ['Only Bob gets the table.', 'A’s check comes after the freeze, and shows that the lease is over.']
-    : ['Only Bob gets the table.', 'A reads after the freeze, and sees that the table is taken.'];
+    ? [
+        'Only Bob gets the table.',
+        'Server A’s check comes after the freeze, and shows that the lease is over.',
+      ]
+    : ['Only Bob gets the table.', 'Server A reads after the freeze, and sees that the table is taken.'];
 }
 
 const drawFreeze = (
@@ -190,7 +193,7 @@ export const pause = drawFreeze('nothing', {
 });
 
 export const fenced = drawFreeze('all tokens', {
-  caption: 'A’s code, with the token on its read and its write. Drag the freeze to any line.',
+  caption: 'Server A’s code, with the token on its read and its write. Drag the freeze to any line.',
   checks: [
     { expect: [run.hasStatus('ok'), run.counts('bookings', 1)] },
     { at: { gap: 3 }, expect: [run.has({ type: 'sent', to: 'A', kind: 'rejected' })] },
@@ -217,7 +220,7 @@ export const reads = picture.timeline({
           'The table is booked twice.',
           'The read’s token isn’t saved, so the storage accepts write 1, and then write 2.',
         ],
-  caption: 'A wakes up just after B has read that the table is free.',
+  caption: 'Server A wakes up just after B has read that the table is free.',
   checks: [
     { at: { checks: 'write tokens' }, expect: [run.violates(BOOKED_ONCE)] },
     { at: { checks: 'all tokens' }, expect: [run.hasStatus('ok'), run.endsWith('bob-books', 'ok')] },
@@ -227,7 +230,7 @@ export const reads = picture.timeline({
 export const refusedToken = still({
   checks: [
     {
-      quote: 'A wakes up and writes,',
+      quote: 'Server A wakes up and writes,',
       expect: [
         run.inOrder(
           { type: 'resumed', node: 'A' },

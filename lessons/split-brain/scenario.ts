@@ -1,6 +1,6 @@
 /** A partition leaves a leader on each side, and each gives away the last table. */
 
-import { bothWays, crash, cut, ms, second, type Variant } from '#/course/author';
+import { bothWays, constantLatency, crash, cut, heal, ms, second, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/lease/scenarios/split-brain';
 
@@ -30,3 +30,18 @@ export const followerCutOffAndCrash: Variant = {
 /** A partition around A that never ends. */
 const aroundA = { at: second, command: cut(bothWays('A', 'B', 'C')) };
 export const leaderStaysCutOff: Variant = { knobs: { partition: 0, majority: true }, script: [aroundA] };
+
+/** Just after a heartbeat has arrived, so that the silence starts with the partition. */
+const CUT_US = 1050 * ms;
+
+/** Nora books at the start of a partition around A, and Bob asks B much later. Heartbeats are quick, to add little silence. */
+export const withPartition = (seconds: number): Variant => ({
+  knobs: { partition: 0, takeover: 1.9 },
+  params: { heartbeatUs: 300 * ms },
+  rules: bothWays('A', 'B', 'C').map((link) => ({ ...link, rules: constantLatency(100 * ms) })),
+  script: [
+    { ...aroundA, at: CUT_US },
+    { at: CUT_US + seconds * second, command: heal(bothWays('A', 'B', 'C')) },
+  ],
+  workload: booksAt(CUT_US, CUT_US + 4 * second),
+});
