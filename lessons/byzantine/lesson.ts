@@ -16,31 +16,6 @@ const expectOnlyPayer = (node: string) => [
 ];
 
 export const quiz = [
-  ask.possibilities('three-versions', 'What server B can know', {
-    replaces: ['who-lied'],
-    question:
-      'You run server B, which is honest. Exactly one of A, C and D is a liar, and every message arrives in time. This log is all that you can see.',
-    exhibit: exhibit.log('Server B’s log', [
-      'from A  pay',
-      'via C   pay',
-      'via D   don’t',
-      '2 of 3 say pay, so B pays',
-    ]),
-    section: 'Change the system',
-    hints: ['Suppose one server is the liar, and the others are honest. What did A tell each server then?'],
-    reason: 'With four servers, the honest servers agree even if they can’t tell who the liar is.',
-    items: [
-      possibility('a-lied', 'Could A be the liar?').yes(
-        'Server A may have told D “don’t”, and D passed that on honestly. So an honest server can pass on a lie.',
-      ),
-      possibility('c-lied', 'Could C be the liar?').no(
-        'Then A and D would both be honest, and the version via D would match the version from A.',
-      ),
-      possibility('c-pays', 'Can you be sure that C pays too?').yes(
-        'C is honest, so it really has “pay” from A. It also has “pay” via you, which makes 2 of 3, whatever D says.',
-      ),
-    ],
-  }),
   ask.predict('two-liars', 'Four servers and two liars', variants.twoLiars, {
     replaces: ['shared-key'],
     question:
@@ -57,7 +32,7 @@ export const quiz = [
         .rightIf('only C lies', variants.fourCLies),
       option('only-b', 'B, but not D', expectOnlyPayer('B'))
         .because(
-          'A’s own word is only one version of three. B hears “don’t” via C and D, and D hears “pay” via B and C.',
+          'Server A’s own word is only one version of three. B hears “don’t” via C and D, and D hears “pay” via B and C.',
         )
         .rightIf('C lies to D instead', variants.bothLieToD),
       option('only-d', 'D, but not B', expectOnlyPayer('D')).because(
@@ -83,6 +58,58 @@ export const quiz = [
       ],
       key: 'only-c',
       because: 'C hears “pay” via B and D, so it pays. D hears “don’t” via B and C, so it doesn’t.',
+    },
+  }),
+  ask.possibilities('three-versions', 'What server B can know', {
+    replaces: ['who-lied'],
+    question:
+      'You run server B, which is honest. Exactly one of A, C and D is a liar, and every message arrives in time. This log is all that you can see.',
+    exhibit: exhibit.log('Server B’s log', [
+      'from A  pay',
+      'via C   pay',
+      'via D   don’t',
+      '2 of 3 say pay, so B pays',
+    ]),
+    section: 'Change the system',
+    hints: ['Suppose one server is the liar, and the others are honest. What did A tell each server then?'],
+    reason: 'With four servers, the honest servers agree even if they can’t tell who the liar is.',
+    items: [
+      possibility('a-lied', 'Could A be the liar?').yes(
+        'Server A may have told D “don’t”, and D passed that on honestly. So an honest server can pass on a lie.',
+      ),
+      possibility('c-lied', 'Could C be the liar?').no(
+        'Then A and D would both be honest, and the version via D would match the version from A.',
+      ),
+      possibility('c-pays', 'Can you be sure that C pays too?').yes(
+        'C is honest, so it really has “pay” from A. It also has “pay” via you, which makes 2 of 3, whatever D says.',
+      ),
+    ],
+  }),
+  ask.breakingPoint('late-witness', 'One liar and one slow link', variants.withDelayBetweenBAndD, {
+    question:
+      'Of four servers, A tells B and D “pay”, but tells C “don’t”. B and D get their orders at 15 ms, and pass them on immediately. A report that is missing at 60 ms counts as “don’t”. What is the smallest delay between B and D at which the honest servers disagree?',
+    section: 'A late server counts as a second liar',
+    hints: ['Server B has “pay” from A, and “don’t” via C. Which message decides, and when is it sent?'],
+    reason:
+      'The reports between B and D have 60 − 15 = 45 ms. If they are later, B and D each count two “don’t”, while C counts two “pay”.',
+    label: 'Delay between B and D',
+    unit: 'ms',
+    from: 4,
+    to: 68,
+    step: 4,
+    key: 48,
+    tolerance: 4,
+    safe: {
+      text: 'All three pay',
+      checks: [expectPaying(3)],
+      because:
+        'With that delay, the reports arrive before the deadline, so each server has two versions that say “pay”.',
+    },
+    broken: {
+      text: 'Only C pays',
+      checks: [...expectOnlyPayer('C')],
+      because:
+        'Less is enough, because the reports start only at 15 ms. The lie has already used up the one fault that four servers survive.',
     },
   }),
   ask.possibilities('checksum-faults', 'What a checksum catches', {

@@ -100,7 +100,7 @@ export default definePuzzles(
     hints: ['Crashes and network faults only cause silence. What else can go wrong with a server?'],
     scenario: threeServers,
     variant: honest,
-    healthy: 'A says “pay”. B and C repeat that to each other, and both pay.',
+    healthy: 'Server A says “pay”. B and C repeat that to each other, and both pay.',
     slider: 'loss',
     action: hack,
     timeline,
@@ -161,7 +161,7 @@ export default definePuzzles(
         'You hit a message between B and C, but each still obeyed A’s “pay”. What if A itself is faulty?',
         disturbed('report'),
       ),
-      say('A’s “pay” still reached both in time. What if A itself is faulty?'),
+      say('Server A’s “pay” still reached both in time. What if A itself is faulty?'),
     ],
   },
   {

@@ -79,7 +79,7 @@ export default defineSandbox({
         prompt: 'Once it is hacked, A lies to C. Drag “Hack A” to a time at which that matters.',
         misses: [
           say(
-            'A would lie to C now, but it has already sent “pay” to both servers. Hack it earlier.',
+            'Server A would lie to C now, but it has already sent “pay” to both servers. Hack it earlier.',
             not(hasLied),
             ...allPay,
           ),

@@ -1,6 +1,6 @@
 /** Three bank servers must agree whether to pay. The one that gives the order lies to one of the others. */
 
-import { ms, set, type Variant } from '#/course/author';
+import { bothWays, constantLatency, ms, set, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/generals/scenarios/byzantine';
 
@@ -35,3 +35,10 @@ export const twoLiarsSayPay: Variant = {
 const signedMessages = { signed: true };
 export const signedALies = withLieTo('C', signedMessages);
 export const signedCLies = withLieTo('nobody', { ...signedMessages, 'c-lies': 'C to B' });
+
+/** Orders must arrive by 30 ms, and reports by 60 ms. */
+export const withDelayBetweenBAndD = (delayMs: number): Variant => ({
+  ...fourALiesToC,
+  params: { roundUs: 30 * ms },
+  rules: bothWays('B', 'D').map((link) => ({ ...link, rules: constantLatency(delayMs * ms) })),
+});
