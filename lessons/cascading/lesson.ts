@@ -1,6 +1,7 @@
 import { answer, ask, claim, exhibit, option, possibility, run } from '#/course/author';
 import shortSlowdown from '#/protocols/cascade/scenarios/short-slowdown';
 import * as variants from './scenario';
+import { chart } from './shop';
 
 export const extraScenarios = [shortSlowdown];
 
@@ -48,7 +49,7 @@ export const quiz = [
   ask.predict('tries-per-layer', 'Retries in every service', variants.userTriesTwice, {
     question:
       'All of the database’s answers get lost. Web, Orders and Stock each try 3 times for every request that they get. A user tries one call twice. How many requests reach the database?',
-    section: 'Retries multiply',
+    section: 'How many requests can one call cause?',
     hints: ['Orders calls Stock a second time. What does Stock do with that request?'],
     reason: 'Tries multiply at every layer, and all of them can reach the last service.',
     pauseBefore: { type: 'delivered', kind: 'request', to: 'database' },
@@ -88,6 +89,60 @@ export const quiz = [
       because: 'Each of the user’s 3 tries is doubled by Web, by Orders and by Stock: 3 × 2 × 2 × 2.',
     },
   }),
+  ask.possibilities('spare-replicas', 'Losing replicas under load', {
+    question:
+      'The running replicas share all traffic equally. A replica crashes if it gets more than its capacity. No client retries.',
+    section: 'To end the storm, take load away',
+    hints: ['Divide the traffic by the number of running replicas.'],
+    reason:
+      'A dead replica’s load moves to the others. Keep spare capacity, and reject excess requests instead of crashing.',
+    exhibit: exhibit.config('search.yaml', [
+      'replicas: 5',
+      '# in requests per second',
+      'capacity_per_replica: 100',
+      'total_traffic: 360',
+    ]),
+    items: [
+      possibility('one', 'One replica dies. Do the other four keep running?').yes(
+        'Each gets 90 requests per second, which is within its capacity.',
+      ),
+      possibility('two', 'Two replicas die. Are most requests still answered?').no(
+        'The other three each get 120 requests per second, and crash too. You lose all traffic, not only the excess.',
+      ),
+      possibility('restart', 'All five are down. Does starting one per minute end the outage?').no(
+        'Each replica gets all 360 requests per second, and crashes before the next is up. Hold the traffic back until four are running.',
+      ),
+    ],
+  }),
+  ask.breakingPoint('safe-load', 'How much load is safe?', variants.withRetryingUsers, {
+    question:
+      'A database can handle 20 requests per second. Only the users retry: after an error, or 0.5 s without an answer, they try again, up to twice. A short slowdown fills the database’s queue with 1 s of work. What is the smallest load at which the shop stays down afterwards?',
+    scene: 'light-chain',
+    chart: { ...chart, max: 25 },
+    section: 'To end the storm, take load away',
+    hints: ['While every request fails, how many requests does one call cause?'],
+    reason:
+      'While all requests fail, each call makes 3. From 7 calls per second, that is more than 20 requests, so the queue never empties.',
+    label: 'Calls per second',
+    unit: '',
+    from: 5,
+    to: 24,
+    step: 1,
+    key: 7,
+    tolerance: 1,
+    safe: {
+      text: 'The shop recovers',
+      checks: [run.measures('errors', [16, 38], { atMost: 0 })],
+      because:
+        'Even with three tries per call, that load is below 20 requests per second, so the queue shrinks.',
+    },
+    broken: {
+      text: 'The shop stays down',
+      checks: [run.measures('goodput', [16, 38], { atMost: 0 })],
+      because:
+        'Less is enough. The database must carry the load with all its retries, not just the normal load.',
+    },
+  }),
   ask.transfer('stuck-overload', 'Ending an overload', {
     question:
       'The database is back to its normal capacity of 1,000 queries per second, but the site is still down. Callers time out after 1 s and retry three times. Which action ends the outage?',
@@ -119,29 +174,31 @@ export const quiz = [
       ),
     ],
   }),
-  ask.possibilities('spare-replicas', 'Losing replicas under load', {
+  ask.transfer('layered-retries', 'Adding up retry settings', {
     question:
-      'The running replicas share all traffic equally. A replica crashes if it gets more than its capacity. No client retries.',
-    section: 'To end the storm, take load away',
-    hints: ['Divide the traffic by the number of running replicas.'],
-    reason:
-      'A dead replica’s load moves to the others. Keep spare capacity, and reject excess requests instead of crashing.',
-    exhibit: exhibit.config('search.yaml', [
-      'replicas: 5',
-      '# in requests per second',
-      'capacity_per_replica: 100',
-      'total_traffic: 360',
+      'A request passes through these three layers to a database. Each layer retries every failure, and waits long enough for the layer below. The database fails every query. How many queries does one request cause?',
+    exhibit: exhibit.config('retries.yaml', [
+      '# retries come after the first attempt',
+      'mobile_app:',
+      '  retries: 1',
+      'gateway:',
+      '  retries: 2',
+      'database_client:',
+      '  retries: 3',
     ]),
-    items: [
-      possibility('one', 'One replica dies. Do the other four keep running?').yes(
-        'Each gets 90 requests per second, which is within its capacity.',
+    section: 'How many requests can one call cause?',
+    hints: ['Count attempts, not retries. Each attempt of one layer causes all attempts of the next.'],
+    reason: 'Attempts multiply across layers. Retry at one layer, or give each layer a retry budget.',
+    isScale: true,
+    options: [
+      answer('six', '6').wrong('That multiplies the retries, but leaves out each layer’s first attempt.'),
+      answer('seven', '7').wrong(
+        'That adds the retries to one first attempt. But each retry starts the layers below it again.',
       ),
-      possibility('two', 'Two replicas die. Are most requests still answered?').no(
-        'The other three each get 120 requests per second, and crash too. You lose all traffic, not only the excess.',
+      answer('nine', '9').wrong(
+        'That adds the attempts of the layers: 2 + 3 + 4. But the gateway makes its attempts for each attempt of the app.',
       ),
-      possibility('restart', 'All five are down. Does starting one per minute end the outage?').no(
-        'Each replica gets all 360 requests per second, and crashes before the next is up. Hold the traffic back until four are running.',
-      ),
+      answer('twenty-four', '24').right('The layers make 2, 3 and 4 attempts, and 2 × 3 × 4 = 24.'),
     ],
   }),
   ask.transfer('after-the-outage', 'Preventing the next long outage', {
@@ -169,31 +226,31 @@ export const quiz = [
       ),
     ],
   }),
-  ask.transfer('layered-retries', 'Adding up retry settings', {
-    question:
-      'A request passes through these three layers to a database. Each layer retries every failure, and waits long enough for the layer below. The database fails every query. How many queries does one request cause?',
-    exhibit: exhibit.config('retries.yaml', [
-      '# retries come after the first attempt',
-      'mobile_app:',
-      '  retries: 1',
-      'gateway:',
-      '  retries: 2',
-      'database_client:',
-      '  retries: 3',
-    ]),
-    section: 'Retries multiply',
-    hints: ['Count attempts, not retries. Each attempt of one layer causes all attempts of the next.'],
-    reason: 'Attempts multiply across layers. Retry at one layer, or give each layer a retry budget.',
-    isScale: true,
-    options: [
-      answer('six', '6').wrong('That multiplies the retries, but leaves out each layer’s first attempt.'),
-      answer('seven', '7').wrong(
-        'That adds the retries to one first attempt. But each retry starts the layers below it again.',
-      ),
-      answer('nine', '9').wrong(
-        'That adds the attempts of the layers: 2 + 3 + 4. But the gateway makes its attempts for each attempt of the app.',
-      ),
-      answer('twenty-four', '24').right('The layers make 2, 3 and 4 attempts, and 2 × 3 × 4 = 24.'),
-    ],
-  }),
 ];
+
+export const finalQuestion = ask.transfer('budget-per-layer', 'Choosing where to retry', {
+  question:
+    'Users cause 1,000 requests per second, and the database can handle 1,500. Which retry rule keeps the load within its capacity, even while every query fails?',
+  exhibit: exhibit.proposal('Design note: retries', [
+    'Each request passes through three layers: the gateway, the API and the database client. Without retries, it causes one query.',
+    'A budget of 20 % lets a layer send 20 retries for every 100 requests that it gets.',
+  ]),
+  section: 'A retry budget limits the extra load',
+  hints: ['For each rule, multiply the load by what each layer adds.'],
+  reason:
+    'The load with all the retries that you allow must fit the capacity. Budgets in several layers multiply too.',
+  options: [
+    answer('everywhere', 'A budget of 20 % in each layer').wrong(
+      'The layers multiply: 1,000 × 1.2 × 1.2 × 1.2 is 1,728 queries per second.',
+    ),
+    answer('one-budget', 'A budget of 40 % in the gateway only').right(
+      'At most 1,400 queries arrive per second, so the database can catch up.',
+    ),
+    answer('once', 'One retry per request, in the API only').wrong(
+      'While every query fails, every request is retried. That makes 2,000 queries per second.',
+    ),
+    answer('backoff', 'Two retries with backoff, in the API only').wrong(
+      'Backoff only postpones the retries. New users keep coming, so 3,000 queries arrive per second.',
+    ),
+  ],
+});

@@ -1,4 +1,4 @@
-import { cut, type ScriptItem, second, set, type Variant } from '#/course/author';
+import { cut, ms, type ScriptItem, second, set, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/cascade/scenarios/cascading';
 
@@ -31,3 +31,18 @@ export const userTriesTwice = withSingleCall({ 'user-retries': 1 });
 
 export const oneCallOneRetry = withSingleCall({ retries: 1 });
 export const allTryTwice = withSingleCall({ 'user-retries': 1, retries: 1 });
+
+/** Only the users retry. The database can handle 20 requests per second, except from 1 s to 5 s. */
+export const withRetryingUsers = (rate: number): Variant => ({
+  knobs: { rate, slowdown: 1, retries: 0, 'user-retries': 2, timeout: 4000, 'queue-capacity': 20 },
+  params: {
+    arrivals: 'regular',
+    workDistribution: 'constant',
+    databaseWorkUs: 50 * ms,
+    userTimeoutUs: 500 * ms,
+  },
+  script: [
+    { at: second, command: set('slowdown', 10) },
+    { at: 5 * second, command: set('slowdown', 1) },
+  ],
+});
