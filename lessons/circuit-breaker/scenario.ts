@@ -1,6 +1,6 @@
 /** Customers pay by card, and the payment service is down for five seconds. */
 
-import { crash, restart, second, type Variant } from '#/course/author';
+import { crash, ms, restart, second, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/service/scenarios/circuit-breaker';
 
@@ -31,3 +31,18 @@ export const slow = withSlowdown(5);
 export const slowOpenLong = withSlowdown(5, { open: 5 });
 export const slightlySlow = withSlowdown(3);
 export const slower = withSlowdown(6);
+
+/** Payments crashes between two calls, which come every 100 ms. */
+export const withShortOutage = (seconds: number): Variant => ({
+  knobs: { down: 0, breaker: true, timeout: 1000 },
+  params: {
+    arrivals: 'regular',
+    callsPerSecond: 10,
+    workDistribution: 'constant',
+    breakerOpenUs: 60 * second,
+  },
+  script: [
+    { at: 2080 * ms, command: crash('payments') },
+    { at: 2080 * ms + Math.round(seconds * second), command: restart('payments') },
+  ],
+});
