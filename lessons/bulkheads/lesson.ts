@@ -1,4 +1,4 @@
-import { answer, ask, claim, exhibit, numbers, option, possibility } from '#/course/author';
+import { answer, ask, claim, exhibit, numbers, option, possibility, run } from '#/course/author';
 import * as variants from './scenario';
 import { chart } from './timeline';
 
@@ -14,35 +14,6 @@ export const claims = [
 ];
 
 export const quiz = [
-  ask.transfer('shared-connections', 'A bulkhead with a leak', {
-    question:
-      'A request holds one database connection while it runs. When exports get slow, checkout hangs too, although the database has spare capacity. Which change protects checkout, no matter how slow exports get?',
-    exhibit: exhibit.config('server.yaml', [
-      'worker_pools:',
-      '  checkout: 20',
-      '  exports: 20',
-      'database:',
-      '  # shared by all workers',
-      '  max_connections: 15',
-    ]),
-    section: 'A wall limits what slow work can take',
-    hints: ['The workers are separate. What else can slow exports use up?'],
-    reason: 'A bulkhead must divide every resource that can run out, not only the workers.',
-    options: [
-      answer('more-workers', 'Give checkout 40 workers instead of 20.').wrong(
-        'Checkout doesn’t lack workers. The new workers would wait for the same connections.',
-      ),
-      answer('more-connections', 'Raise the shared limit to 20 connections.').wrong(
-        'Twenty slow exports can hold all 20 connections.',
-      ),
-      answer('limit', 'Let exports hold at most 5 connections.').right(
-        'No matter how slow the exports get, 10 connections remain for checkout.',
-      ),
-      answer('client-timeout', 'Make browsers give up on exports sooner.').wrong(
-        'The browser leaves, but the export goes on and keeps its connection.',
-      ),
-    ],
-  }),
   ask.predict('mild-slowdown', 'Reviews that are a little slow', variants.withSlowdown(4), {
     question:
       'Six shared workers get 30 orders and 30 review requests per second. Each takes 50 ms, and up to 20 can queue. Soon, reviews will slow down to 200 ms. How many orders fail?',
@@ -85,6 +56,35 @@ export const quiz = [
         'Reviews need 30 × 0.5 = 15 workers, and orders 1.5. Twelve can do most of that, and the full queue rejects the rest, orders too.',
     },
   }),
+  ask.transfer('shared-connections', 'A bulkhead with a leak', {
+    question:
+      'A request holds one database connection while it runs. When exports get slow, checkout hangs too, although the database has spare capacity. Which change protects checkout, no matter how slow exports get?',
+    exhibit: exhibit.config('server.yaml', [
+      'worker_pools:',
+      '  checkout: 20',
+      '  exports: 20',
+      'database:',
+      '  # shared by all workers',
+      '  max_connections: 15',
+    ]),
+    section: 'A wall limits what slow work can take',
+    hints: ['The workers are separate. What else can slow exports use up?'],
+    reason: 'A bulkhead must divide every resource that can run out, not only the workers.',
+    options: [
+      answer('more-workers', 'Give checkout 40 workers instead of 20.').wrong(
+        'Checkout doesn’t lack workers. The new workers would wait for the same connections.',
+      ),
+      answer('more-connections', 'Raise the shared limit to 20 connections.').wrong(
+        'Twenty slow exports can hold all 20 connections.',
+      ),
+      answer('limit', 'Let exports hold at most 5 connections.').right(
+        'No matter how slow the exports get, 10 connections remain for checkout.',
+      ),
+      answer('client-timeout', 'Make browsers give up on exports sooner.').wrong(
+        'The browser leaves, but the export goes on and keeps its connection.',
+      ),
+    ],
+  }),
   ask.transfer('pool-size', 'How many workers will wait?', {
     replaces: ['counter', 'hung-counter'],
     question:
@@ -108,6 +108,32 @@ export const quiz = [
         'A slow service takes the whole pool only if rate × time reaches the pool’s size. Here, that takes 5 s per call.',
       ),
     ],
+  }),
+  ask.breakingPoint('move-the-wall', 'Giving reviews more workers', variants.withReviewWorkers, {
+    question:
+      'A shop has 14 workers, in separate pools for orders and reviews. It gets 30 of each per second. An order takes 120 ms, and today a review takes 2.4 s, so Sam moves workers to the reviews. What is the smallest number of review workers at which orders fail?',
+    chart,
+    section: 'A pool’s size follows from its load',
+    hints: ['How many workers do the orders keep busy? Do slow reviews change that?'],
+    reason:
+      'Orders keep 30 × 0.12 = 3.6 workers busy, so they need 4 of the 14. With separate pools, it doesn’t matter how slow the reviews are.',
+    label: 'Workers for reviews',
+    unit: '',
+    from: 1,
+    to: 12,
+    step: 1,
+    key: 11,
+    tolerance: 0,
+    safe: {
+      text: 'No order fails',
+      checks: [run.counts('failed orders', 0)],
+      because: 'That leaves at least 4 workers for the orders, and slow reviews can’t take those.',
+    },
+    broken: {
+      text: 'Some orders fail',
+      checks: [run.counts('failed orders', { atLeast: 20 })],
+      because: 'Orders fail earlier: 3 workers can handle only 25 orders per second.',
+    },
   }),
   ask.possibilities('ads-counter', 'A counter as a bulkhead', {
     question:

@@ -1,4 +1,4 @@
-import type { Variant } from '#/course/author';
+import { ms, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/service/scenarios/bulkheads';
 
@@ -15,3 +15,9 @@ export const withPhotos = (forOrders: number, forReviews: number): Variant => ({
 
 export const mildSlowdownSeparatePools: Variant = { knobs: { pools: 'split', slower: 4 } };
 export const largerPoolSlowerReviews: Variant = { knobs: { workers: 12, slower: 10 } };
+
+/** Separate pools with 14 workers in all. Requests come evenly: orders of 120 ms, and reviews of 2.4 s. */
+export const withReviewWorkers = (forReviews: number): Variant => ({
+  knobs: { pools: 'split', workers: 14, 'for-reviews': forReviews, slower: 20 },
+  params: { arrivals: 'regular', workDistribution: 'constant', workUs: 120 * ms, heavyFactor: 20 },
+});
