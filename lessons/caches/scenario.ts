@@ -7,6 +7,7 @@ import {
   ms,
   pause,
   range,
+  resume,
   slider,
   timedFault,
   type Variant,
@@ -58,3 +59,13 @@ export const createPriceChange = (next: 'read' | 'crowd') =>
       slider('pause', 'Web pauses', durationOf('pause'), range(0, 400, 50, 'ms'), { default: 0 }),
     ],
   }) as const;
+
+/** The web server pauses just before its query's result arrives, at 500 ms. One more visitor comes afterwards. */
+export const withPause = (pauseMs: number): Variant => ({
+  knobs: { pause: 0 },
+  workload: [visit(100), { at: 650 * ms, node: 'admin', op: { f: 'change', value: 12 } }, visit(1000)],
+  script: [
+    { at: 500 * ms - 1, command: pause('web') },
+    { at: (500 + pauseMs) * ms, command: resume('web') },
+  ],
+});
