@@ -1,4 +1,4 @@
-import { answer, ask, claim, exhibit, numbers, option } from '#/course/author';
+import { answer, ask, claim, exhibit, numbers, option, run } from '#/course/author';
 import chart from './chart';
 import * as variants from './scenario';
 
@@ -83,6 +83,33 @@ export const quiz = [
         'The writes are even, but the rows of one route are scattered over all eight shards.',
       ),
     ],
+  }),
+  ask.breakingPoint('four-shards', 'Four shards and a viral video', variants.withFourShards, {
+    question:
+      'Four shards can each write 50 comments per second, and together they get 100. Video ★, which has one key, is about to get a share of those. The rest stay evenly spread over all four shards. What is the smallest share at which comments are rejected?',
+    scene: 'compact shards',
+    chart,
+    section: 'Sharding spreads keys, not load',
+    hints: ['What else does the shard of video ★ have to write?'],
+    reason:
+      'That shard gets all comments on ★, and a quarter of the rest. Above a third, that is more than 50: for example, 36 + 64 ÷ 4 = 52.',
+    label: 'Comments on ★',
+    unit: '%',
+    from: 0,
+    to: 80,
+    step: 4,
+    key: 36,
+    tolerance: 4,
+    safe: {
+      text: 'Every comment is saved',
+      checks: [run.counts('rejected', 0)],
+      because: 'With that share, the busiest shard still gets fewer than 50 comments per second.',
+    },
+    broken: {
+      text: 'One shard rejects comments',
+      checks: [run.counts('rejectingShards', 1)],
+      because: 'Less is enough, because the shard of video ★ also gets a quarter of the other comments.',
+    },
   }),
   ask.transfer('fifth-database', 'Adding a fifth database', {
     question:

@@ -18,3 +18,7 @@ export const onRing: Variant = { knobs: { placement: 'ring' } };
 
 /** The three shards stay as they are. */
 export const withoutResize = (variant: Variant): Variant => ({ ...variant, workload: [] });
+
+/** The comments last until the run ends, so that even a small excess fills a queue. */
+export const withFourShards = (hot: number): Variant =>
+  withoutResize({ knobs: { hot }, params: { shards: 4, comments: 490 } });
