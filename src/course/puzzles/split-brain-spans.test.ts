@@ -22,7 +22,7 @@ test('a freeze wins from the marked check until the write', () => {
 test('the default freeze misses, and points at its timing', () => {
   const { isWon, reason, source } = play('action');
   expect(isWon).toBe(false);
-  expect(reason).toMatch(/^A froze before its check\./);
+  expect(reason).toMatch(/^Server A froze before its check\./);
   expect(source?.isAboutTiming).toBe(true);
 });
 
