@@ -194,13 +194,15 @@ export function BreakingPointPanel(props: Props) {
         playback ? (
           <PlayButton playback={playback} />
         ) : (
-          <Button
-            variant="quiet"
-            unavailable={hint !== undefined && question.hints.length === 1}
-            onClick={showHint}
-          >
-            Hint
-          </Button>
+          !props.isExam && (
+            <Button
+              variant="quiet"
+              unavailable={hint !== undefined && question.hints.length === 1}
+              onClick={showHint}
+            >
+              Hint
+            </Button>
+          )
         )
       }
       next={renderWayOn()}

@@ -23,6 +23,8 @@ export interface QuestionPanelProps<Kind extends Question = Question> {
   renderNext: (variant: 'primary' | 'plain') => ReactNode;
   /** The address of the section that explains the answer. It is offered at the end, after a miss. */
   sectionUrl?: string | undefined;
+  /** Offers no hints. */
+  isExam?: boolean | undefined;
   /** Wraps the title in a heading. Defaults to an `h3`. */
   renderTitle?: ((title: string) => ReactNode) | undefined;
 }

@@ -62,7 +62,7 @@ function useQuestionRun(
   return { player, playback, stopUs: ending?.stopUs ?? null, isResultPending };
 }
 
-export function useChoiceQuestion({ question, lesson, saved, onChange }: ChoicePanelProps) {
+export function useChoiceQuestion({ question, lesson, saved, onChange, isExam }: ChoicePanelProps) {
   const state = useMemo(() => getQuestionState(question, saved.responses), [question, saved.responses]);
   const [phase, setPhase] = useState<Phase>('restored');
   const [hintIndex, setHintIndex] = useState(
@@ -88,7 +88,8 @@ export function useChoiceQuestion({ question, lesson, saved, onChange }: ChoiceP
     /** The miss after which the same prompt is asked again. */
     miss: isAskedAgain ? last : undefined,
     rightIf: phase === 'right-if' ? result?.rightIf : undefined,
-    hint: shownHint === null ? undefined : hints[shownHint % hints.length],
+    offersHints: !isExam,
+    hint: isExam || shownHint === null ? undefined : hints[shownHint % hints.length],
     hasOtherHint: shownHint === null || hints.length > 1,
     phase,
     setPhase,

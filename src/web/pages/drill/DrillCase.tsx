@@ -9,7 +9,7 @@ import { SkillPanel } from '#/web/question/skill/SkillPanel';
 interface DrillCaseProps
   extends Pick<
     ComponentProps<typeof SkillPanel>,
-    'title' | 'renderTitle' | 'saved' | 'renderNext' | 'canSkip'
+    'title' | 'renderTitle' | 'saved' | 'renderNext' | 'canSkip' | 'isExam'
   > {
   drill: DrillId;
   caseId: CaseId;

@@ -76,7 +76,10 @@ function Controls({ skillCase, state, step, selected, onRespond }: ControlsProps
 }
 
 interface SkillPanelProps
-  extends Pick<QuestionPanelProps, 'saved' | 'onChange' | 'renderNext' | 'renderTitle' | 'sectionUrl'> {
+  extends Pick<
+    QuestionPanelProps,
+    'saved' | 'onChange' | 'renderNext' | 'renderTitle' | 'sectionUrl' | 'isExam'
+  > {
   skillCase: SkillCase;
   title: string;
   situation: string;
@@ -177,9 +180,15 @@ export function SkillPanel(props: SkillPanelProps) {
       tools={
         step && (
           <>
-            <Button variant="quiet" unavailable={hintIndex !== null && hints.length === 1} onClick={showHint}>
-              Hint
-            </Button>
+            {!props.isExam && (
+              <Button
+                variant="quiet"
+                unavailable={hintIndex !== null && hints.length === 1}
+                onClick={showHint}
+              >
+                Hint
+              </Button>
+            )}
             {struck.length >= MISSES_BEFORE_SHOW_ME && (
               <Button variant="quiet" onClick={() => respond(getKey(step), true)}>
                 Show me
