@@ -25,7 +25,7 @@ for (const viewport of [
     await page.setViewportSize(viewport);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto('course/');
-    await page.getByRole('link', { name: 'Which fallacy bit us?' }).click();
+    await page.getByRole('link', { name: 'Which fallacy caused this?' }).click();
     for (const { title, fallacy, fix, against } of incidents) {
       await expect(page.getByRole('heading', { name: title })).toBeVisible();
       const { tops } = await measureLayout(page);

@@ -1,5 +1,5 @@
 /**
- * “Which fallacy bit us?” Each invented incident is the recorded solution of a lesson's opening, as its team saw it.
+ * “Which fallacy caused this?” Each invented incident is the recorded solution of a lesson's opening, as its team saw it.
  * `src/web/pages/incidents/incidents.slow.test.ts` reads every number of its texts from that run.
  */
 

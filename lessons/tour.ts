@@ -79,7 +79,7 @@ export const stops: readonly Stop[] = [
     ],
     conclusion: {
       title: 'Your code has beliefs',
-      text: 'Code that works on your laptop can hide a false belief about the network. After an incident, ask which fallacy bit you.',
+      text: 'Code that works on your laptop can hide a false belief about the network. After an incident, ask which fallacy caused it.',
     },
   },
   {

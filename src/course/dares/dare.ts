@@ -28,4 +28,4 @@ export interface Dare extends Deck {
 }
 
 /** Returns the id under which a dare is saved among the puzzles. */
-export const getProgressId = ({ id }: Dare): string => `dare/${id}`;
+export const getProgressId = ({ id }: Pick<Dare, 'id'>): string => `dare/${id}`;

@@ -1,7 +1,9 @@
-/** Prints what pages show of protocols, scenarios and puzzles before they have loaded them, as JSON. */
+/** Prints what pages show of protocols, scenarios, puzzles and questions before they have loaded them, as JSON. */
 
 import { basename, dirname } from 'node:path';
 import { loadRawContent } from '#/cli/load-content';
+import { PREPARED_DARES } from '#/course/dares/prepared-dares';
+import type { Replaceable } from '#/course/grading/successors';
 import { parseContent } from '#/course/parse-content';
 import { sortByPlacement } from '#/course/puzzles/placed-puzzles';
 import { rateDifficulty } from '#/course/puzzles/solution';
@@ -44,11 +46,20 @@ const practiceMinutes = Object.fromEntries(
   raw.lessons.map((lesson) => [lesson.slug, estimatePracticeMinutes(lesson)]),
 );
 
+const quizQuestions = Object.fromEntries(
+  raw.lessons.map(({ slug, data }) => {
+    const { quiz = [] } = data as { quiz?: Replaceable[] };
+    return [slug, quiz.map(({ id, replaces }) => ({ id, replaces }))];
+  }),
+);
+
 console.log(
   JSON.stringify({
     protocols,
     scenarios,
     puzzles,
+    quizQuestions,
+    dares: PREPARED_DARES.map(({ id, title, briefId }) => ({ id, title, briefId })),
     tourTime: estimateTourTime(raw.lessons.flatMap((lesson) => lesson.puzzles ?? [])),
     practiceMinutes,
   } satisfies LabIndex),

@@ -30,6 +30,13 @@ declare module 'virtual:lesson-puzzle-index' {
   export const finalBreaks: ListedPuzzle[];
 }
 
+declare module 'virtual:lesson-practice-index' {
+  /** The questions of each lesson's quiz, by slug. */
+  export const quizQuestions: Record<string, import('#/course/grading/successors').Replaceable[]>;
+  /** The prepared dares, without their cards. */
+  export const dares: { id: string; title: string; briefId: string }[];
+}
+
 declare module 'virtual:lesson-puzzle-loaders' {
   /** By the lesson's slug. Use `loadPuzzles`. */
   export const puzzleLoaders: Record<

@@ -1,5 +1,6 @@
 /** What Faultline is, how its claims are checked, and what it leaves out. */
 import { lessons } from 'virtual:lessons';
+import { MISSING_TOPICS } from '#/web/pages/course/missing-topics';
 import { Link } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
 import { repository } from '#/web/router/repository';
@@ -14,7 +15,7 @@ export function AboutPage() {
         <p>
           {`The ${lessons.length} lessons are for engineers and students who can read a little code.`} Each
           has a small system that runs in your browser. You crash its servers or cut its links, and see what
-          happens. Then you practise with <Link to="/puzzles/">puzzles</Link> and a short quiz.
+          happens. Then you practise with <Link to="/practice/#puzzles">puzzles</Link> and a short quiz.
         </p>
         <h2>How claims are checked</h2>
         <p>
@@ -42,6 +43,7 @@ export function AboutPage() {
           </li>
           <li>Proofs. The lessons give the idea of an argument, and name the paper that has the rest.</li>
           <li>Production detail. Each protocol is cut down to what its lesson needs.</li>
+          <li>{`Some usual exam topics: ${MISSING_TOPICS}.`}</li>
           <li>Storage engines, batch processing, blockchains, and most of security.</li>
           <li>How to install or operate any particular product.</li>
         </ul>

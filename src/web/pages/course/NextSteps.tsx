@@ -91,10 +91,10 @@ export function NextSteps() {
       <div className={cx(styles.card, styles.review)}>
         <div className={styles.text}>
           <p className={styles.title}>{reviewTitle}</p>
-          <p>From lessons you finished</p>
+          <p>From your lessons</p>
         </div>
         <ButtonLink isLarge href={hrefTo(path, '/practice/')}>
-          Review
+          Practice
         </ButtonLink>
       </div>
     </div>

@@ -1,8 +1,13 @@
 import type { ReactNode } from 'react';
-import { getListPath } from '#/web/pages/puzzles/puzzle-filter';
 import { SlimFrame } from '#/web/pages/puzzles/SlimFrame';
 import { Link } from '#/web/router';
 
-export const DareFrame = (props: { links?: ReactNode; children: ReactNode }) => (
-  <SlimFrame label="Puzzles" title={<Link to={getListPath({ kind: 'dare' })}>Puzzles</Link>} {...props} />
+interface DareFrameProps {
+  listPath?: string;
+  links?: ReactNode;
+  children: ReactNode;
+}
+
+export const DareFrame = ({ listPath = '/practice/#puzzles', ...props }: DareFrameProps) => (
+  <SlimFrame label="Puzzles" title={<Link to={listPath}>Practice</Link>} {...props} />
 );

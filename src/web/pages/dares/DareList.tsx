@@ -5,24 +5,23 @@ import { emptyProgress, getPuzzleMark, useAllProgress } from '#/web/progress';
 import styles from './DareList.module.css';
 import { MarkedLink } from './MarkedLink';
 
-/** The prepared dares as list items, with the learner's marks. */
-export function DareItems() {
-  const progress = useAllProgress() ?? emptyProgress;
-  return PREPARED_DARES.map((dare) => (
-    <li key={dare.id} className={styles.item}>
-      <MarkedLink to={getPreparedDarePath(dare)} mark={getPuzzleMark(progress, { id: getProgressId(dare) })}>
-        {dare.title}
-      </MarkedLink>
-    </li>
-  ));
-}
-
+/** The prepared dares, with the learner's marks. */
 export function DareList() {
+  const progress = useAllProgress() ?? emptyProgress;
   return (
     <>
       <p className={styles.intro}>Judge a small design. If you say that it is broken, prove it.</p>
       <ul className={styles.list}>
-        <DareItems />
+        {PREPARED_DARES.map((dare) => (
+          <li key={dare.id}>
+            <MarkedLink
+              to={getPreparedDarePath(dare)}
+              mark={getPuzzleMark(progress, { id: getProgressId(dare) })}
+            >
+              {dare.title}
+            </MarkedLink>
+          </li>
+        ))}
       </ul>
     </>
   );

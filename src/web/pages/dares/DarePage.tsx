@@ -1,8 +1,9 @@
 import { useMemo } from 'react';
-import type { Dare } from '#/course/dares/dare';
+import { type Dare, getProgressId } from '#/course/dares/dare';
 import { type LoadedDare, loadDare } from '#/course/dares/dare-play';
 import { PREPARED_DARES } from '#/course/dares/prepared-dares';
 import { getPreparedDarePath } from '#/web/cards/dare/dare-link';
+import { findPlace } from '#/web/pages/puzzles/puzzle-list';
 import { Link } from '#/web/router';
 import { DareFrame } from './DareFrame';
 import { SavedDare } from './SavedDare';
@@ -12,12 +13,9 @@ export const findPreparedDare = (id: string) => PREPARED_DARES.find((dare) => da
 /** One of the prepared dares. */
 export function DarePage({ dare }: { dare: Dare }) {
   const loaded = useMemo(() => loadDare(dare) as LoadedDare, [dare]);
-  const following = PREPARED_DARES[PREPARED_DARES.indexOf(dare) + 1];
-  const next = following
-    ? { to: getPreparedDarePath(following), label: following.title }
-    : { to: '/puzzles/', label: 'See all puzzles' };
+  const { next, listPath } = findPlace(getProgressId(dare));
   return (
-    <DareFrame links={<Link to={next.to}>Skip</Link>}>
+    <DareFrame listPath={listPath} links={<Link to={next.to}>Skip</Link>}>
       <SavedDare loaded={loaded} darePath={getPreparedDarePath(dare)} next={next} />
     </DareFrame>
   );

@@ -13,7 +13,7 @@ interface MarkedLinkProps {
   children: ReactNode;
 }
 
-/** A row in a list of dares. */
+/** A row in a list of puzzles or dares. */
 export function MarkedLink({ to, mark, note, children }: MarkedLinkProps) {
   return (
     <Link to={to} className={styles.link}>

@@ -110,7 +110,7 @@ export function DrillPage({ drill }: { drill: ListedDrill }) {
       <div className={styles.bar}>
         <Link to={lesson ? `/learn/${lesson}/#the-quiz` : '/practice/#exercises'}>
           <span aria-hidden="true">←&nbsp;</span>
-          {lesson ? 'Lesson' : 'Review'}
+          {lesson ? 'Lesson' : 'Practice'}
         </Link>
         <PageTitle>{drill.title}</PageTitle>
       </div>

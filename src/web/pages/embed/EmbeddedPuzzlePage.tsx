@@ -62,7 +62,7 @@ export function EmbeddedPuzzlePage({ id }: { id?: string }) {
         </Notice>
       )}
       <p className={styles.credit}>
-        <Link to={lesson ? `/learn/${lesson.slug}/` : '/puzzles/'} target="_blank">
+        <Link to={lesson ? `/learn/${lesson.slug}/` : '/practice/#puzzles'} target="_blank">
           {lesson ? `From the lesson “${lesson.term}” on Faultline` : 'Faultline’s puzzles'}
         </Link>
       </p>

@@ -1,4 +1,4 @@
-/** “Which fallacy bit us?”: the learner names the cause of an incident, and then watches its run. */
+/** “Which fallacy caused this?”: the learner names the cause of an incident, and then watches its run. */
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { cacheLesson } from '#/web/pages/lesson/lesson-download';

@@ -50,7 +50,7 @@ export function IncidentQuestion({ incident, title, misses, onChoose, onShowAnsw
         </div>
         <div className={styles.answers}>
           <p id={questionId} className={styles.question}>
-            Which fallacy bit us?
+            Which fallacy caused this?
           </p>
           <fieldset className={styles.choices} aria-labelledby={questionId}>
             {FALLACY_IDS.map((id) => (

@@ -1,6 +1,6 @@
 import { Tile } from '#/web/pages/course/Tiles';
 import { INCIDENT_SLUG } from '#/web/pages/review/practice-answers';
-import { emptyProgress, type LessonStatus, useAllProgress } from '#/web/progress';
+import { emptyProgress, type LessonStatus, type Progress, useAllProgress } from '#/web/progress';
 import { sitePages } from '#/web/router/site-pages';
 import { incidents } from '../../../../lessons/incidents';
 import { getIncidentPath, listIncidentAnswers } from './incident-answers';
@@ -10,23 +10,27 @@ function getStatus(answeredCount: number): LessonStatus {
   return answeredCount < incidents.length ? 'started' : 'done';
 }
 
-/** Leads to the first incident without an answer. */
-export function IncidentsTile() {
-  const progress = useAllProgress() ?? emptyProgress;
+/** Returns the path of the first incident without an answer, and how far the learner is. */
+export function summarizeIncidents(progress: Progress) {
   const open = incidents.filter(({ id }) => listIncidentAnswers(progress, id).length === 0);
   const answeredCount = incidents.length - open.length;
+  return {
+    to: open[0] ? `/${getIncidentPath(open[0].id)}` : '/incidents/',
+    note:
+      answeredCount > 0
+        ? `${answeredCount} of ${incidents.length} answered`
+        : `${incidents.length} incidents`,
+    status: getStatus(answeredCount),
+  };
+}
+
+export function IncidentsTile() {
   return (
     <Tile
-      to={open[0] ? `/${getIncidentPath(open[0].id)}` : '/incidents/'}
+      {...summarizeIncidents(useAllProgress() ?? emptyProgress)}
       slug={INCIDENT_SLUG}
       title={sitePages.incidents.title}
       description="From symptoms to the cause"
-      note={
-        answeredCount > 0
-          ? `${answeredCount} of ${incidents.length} answered`
-          : `${incidents.length} incidents`
-      }
-      status={getStatus(answeredCount)}
     />
   );
 }

@@ -12,8 +12,8 @@ import { Notice } from '#/web/ui';
 import { AssignmentLink } from '../course/AssignmentLink';
 import { cacheLesson } from '../lesson/lesson-download';
 import { NextButton } from './NextButton';
-import { getListPath, listPuzzles } from './puzzle-filter';
-import { findActiveFilter, findNext, getPuzzlePath, hasUnreadableSuffix } from './puzzle-order';
+import { findPlace } from './puzzle-list';
+import { hasUnreadableSuffix } from './puzzle-order';
 import { SavedPuzzle } from './SavedPuzzle';
 import { SlimFrame } from './SlimFrame';
 import { useRemovedGoalNotice } from './use-goal-selection';
@@ -33,18 +33,18 @@ export function PuzzlePage({ listed, loaded, isGuess }: Props) {
   const isDamaged = hasUnreadableSuffix(search, useHash()) || isGuess;
   useRemovedGoalNotice([getHarderGoal(loaded.puzzle)?.id]);
   const [isResultPending, setIsResultPending] = useState(false);
-  const filter = findActiveFilter(listed, search);
-  const next = findNext(listed, filter);
+  const { list, index, next, listPath } = findPlace(listed.id);
+  // Only a brief's button has a row of its own, with room for the word.
+  const prefix = listed.kind === 'brief' && list[index + 1] ? 'Next: ' : '';
   useEffect(() => cacheLesson(listed.lesson), [listed]);
   const progress = useAllProgress() ?? emptyProgress;
-  const list = listPuzzles(filter);
-  const firstDot = list.indexOf(listed) - (list.indexOf(listed) % DOT_COUNT);
+  const firstDot = index - (index % DOT_COUNT);
   const dots = list.slice(firstDot, firstDot + DOT_COUNT).map((puzzle) => {
-    const isCurrent = puzzle === listed;
+    const isCurrent = puzzle.id === listed.id;
     // The mark would give the result away while a trial plays.
     const mark = isResultPending && isCurrent ? 'open' : getPuzzleMark(progress, puzzle);
     return {
-      to: getPuzzlePath(puzzle, filter),
+      to: puzzle.path,
       label: formatMarkedName(puzzle.title, mark),
       mark,
       isCurrent,
@@ -57,24 +57,19 @@ export function PuzzlePage({ listed, loaded, isGuess }: Props) {
     </>
   );
   return (
-    <SlimFrame
-      label="Puzzles"
-      title={<Link to={getListPath(filter)}>Puzzles</Link>}
-      dots={dots}
-      links={links}
-    >
+    <SlimFrame label="Puzzles" title={<Link to={listPath}>Practice</Link>} dots={dots} links={links}>
       {isDamaged && (
         <Notice tone="warning" isAnnounced>
           <p>
             Part of this link is damaged. This puzzle matches the rest, or you can{' '}
-            <Link to="/puzzles/">pick another</Link>.
+            <Link to="/practice/#puzzles">pick another</Link>.
           </p>
         </Notice>
       )}
       <SavedPuzzle
         loaded={loaded}
         onPendingChange={setIsResultPending}
-        next={<NextButton {...next} />}
+        next={<NextButton to={next.to} label={prefix + next.label} />}
         renderTitle={(title) => <PageTitle>{title}</PageTitle>}
       />
       <AssignmentLink kind="puzzles" slug={listed.id} replaces={listed.replaces} />

@@ -77,7 +77,8 @@ export function RetiredEditor() {
       <p>
         In <Link to="/system/">Your system</Link>, you draw your services and stores, and see what happens
         when each part fails. It doesn’t open designs made of cards. The lessons’{' '}
-        <Link to="/puzzles/">card puzzles</Link> and <Link to="/dare/">{DARES_TITLE}</Link> are still here.
+        <Link to="/practice/#puzzles">card puzzles</Link> and <Link to="/dare/">{DARES_TITLE}</Link> are still
+        here.
       </p>
       <SavedDesignsNotice />
       {typeof link === 'string' ? (

@@ -1,9 +1,5 @@
 import { lessons } from 'virtual:lessons';
-import { getLessonProgress, type Progress } from '#/web/progress';
+import type { Progress } from '#/web/progress';
+import { wasFinished } from './practice-answers';
 
-/** Returns the lessons whose questions are reviewed: those that were ever finished, also before a restart. */
-export const listFinished = (progress: Progress) =>
-  lessons.filter(({ slug }) => {
-    const { isDone, finishedOn } = getLessonProgress(progress, slug);
-    return isDone || finishedOn !== null;
-  });
+export const listFinished = (progress: Progress) => lessons.filter(({ slug }) => wasFinished(progress, slug));

@@ -1,8 +1,7 @@
-/** The questions that Review and the final test can ask about a lesson, and which of them a learner has seen. */
+/** The questions that Review, Test me and the final test can ask about a lesson, and which of them a learner has seen. */
 
 import { getTwinQuestion } from '#/course/grading/choices';
 import { listIds } from '#/course/grading/successors';
-import { listQuestions } from '#/course/list-questions';
 import type { LessonData } from '#/course/schema/lesson';
 import type { Question } from '#/course/schema/quiz';
 import { getLessonProgress, type Progress } from '#/web/progress';
@@ -12,24 +11,27 @@ export interface Candidate {
   readonly question: Question;
   /** The question's id, or for a twin that of its original. */
   readonly originalId: string;
-  readonly source: 'quiz' | 'final' | 'twin';
+  /** A twin has the source of its original. */
+  readonly source: 'quiz' | 'final';
 }
 
 export interface QuestionPool {
   readonly slug: string;
-  /** The final test's question first, then the twins, then the quiz. */
+  /** The final test's question and its twin first, then the quiz's twins, then the quiz. */
   readonly candidates: readonly Candidate[];
 }
 
 export function createPool(slug: string, data: Pick<LessonData, 'quiz' | 'finalQuestion'>): QuestionPool {
-  const toCandidates = (questions: readonly Question[], source: Candidate['source']) =>
+  const toOriginals = (questions: readonly Question[], source: Candidate['source']) =>
     questions.map((question) => ({ question, originalId: question.id, source }));
-  const twins = listQuestions(data).flatMap((original): Candidate[] => {
-    const question = original.kind === 'predict' && getTwinQuestion(original);
-    return question ? [{ question, originalId: original.id, source: 'twin' }] : [];
-  });
-  const final = toCandidates(data.finalQuestion ? [data.finalQuestion] : [], 'final');
-  return { slug, candidates: [...final, ...twins, ...toCandidates(data.quiz, 'quiz')] };
+  const toTwins = (originals: readonly Candidate[]) =>
+    originals.flatMap((original) => {
+      const question = original.question.kind === 'predict' && getTwinQuestion(original.question);
+      return question ? { ...original, question } : [];
+    });
+  const final = toOriginals(data.finalQuestion ? [data.finalQuestion] : [], 'final');
+  const quiz = toOriginals(data.quiz, 'quiz');
+  return { slug, candidates: [...final, ...toTwins(final), ...toTwins(quiz), ...quiz] };
 }
 
 export const NEVER_SEEN = -1;

@@ -4,7 +4,7 @@ import { createEmptyCard, fsrs, type Grade, Rating } from 'ts-fsrs';
 import { getLessonProgress, type PracticeAnswer, type Progress } from '#/web/progress';
 import { type Card, getCardKey, getResult } from './practice-answers';
 
-const MAX_REVIEWS_PER_DAY = 12;
+export const MAX_REVIEWS_PER_DAY = 12;
 const DAY_MS = 86_400_000;
 /** A day starts at this local hour, so that an evening's work doesn't end at midnight. */
 const DAY_START_HOUR = 4;
@@ -62,8 +62,11 @@ export function getSchedule(card: Card, progress: Progress, nowMs: number): Sche
     day: toDay(getTime(answer, nowMs)),
     grade: grades[getResult(answer)],
   }));
-  if (quizResult && Number.isFinite(finishedDay))
-    history.unshift({ day: finishedDay, grade: grades[quizResult] });
+  // A miss in an unfinished lesson is due at once. Its date only tells whether a practice answer came later.
+  const missedDay =
+    Date.parse((answers.length > 0 && lessonProgress.credits[card.cardId]?.aidedOn) || '') / DAY_MS;
+  const quizDay = Number.isFinite(finishedDay) ? finishedDay : missedDay;
+  if (quizResult && Number.isFinite(quizDay)) history.unshift({ day: quizDay, grade: grades[quizResult] });
   history.sort((a, b) => a.day - b.day);
 
   const latest = history.at(-1);
@@ -77,7 +80,7 @@ export function getSchedule(card: Card, progress: Progress, nowMs: number): Sche
   };
 }
 
-/** Returns how many more questions may be reviewed today. Tests don't count. */
+/** Returns how many more questions may be reviewed today. Answers in Test me count, and those in the final test don't. */
 export function countReviewsLeft({ practice }: Progress, nowMs: number): number {
   const reviews = Object.values(practice)
     .flat()

@@ -1,13 +1,21 @@
-/** Chooses the questions of the final test and of a review. */
+/** Chooses the questions of the final test, of Test me and of a review. */
 
 import { findCurrent } from '#/course/grading/successors';
 import { getIncidentCard, listIncidentAnswers } from '#/web/pages/incidents/incident-answers';
 import { getLessonProgress, type Progress } from '#/web/progress';
+import type { FirstAttemptResult } from '#/web/progress/answer';
 import { shuffle } from '#/web/question/shuffle';
 import { incidents } from '../../../../lessons/incidents';
-import { type Card, getCardKey, listPracticeAnswers, listTestAnswers } from './practice-answers';
+import {
+  type Card,
+  getCardKey,
+  listMissedCardIds,
+  listPracticeAnswers,
+  wasFinished,
+} from './practice-answers';
 import { type Candidate, getLastSeenMs, NEVER_SEEN, type QuestionPool } from './question-pool';
-import { countReviewsLeft, getSchedule, toDay } from './review-schedule';
+import { countReviewsLeft, getSchedule, MAX_REVIEWS_PER_DAY, toDay } from './review-schedule';
+import { findResult } from './score';
 
 /** A question to ask, and the card that its answer counts for. */
 export interface SelectedQuestion extends Card {
@@ -16,7 +24,7 @@ export interface SelectedQuestion extends Card {
   readonly section: string;
 }
 
-/** The kinds of question that start a card. A skill takes too long for a daily review. */
+/** The kinds of question that come back after a right answer. A skill takes too long for that. */
 const REVIEWED_KINDS: ReadonlySet<string> = new Set([
   'predict',
   'breaking-point',
@@ -49,53 +57,70 @@ export const selectTest = (pools: readonly QuestionPool[], progress: Progress): 
     return candidate ? select({ slug: pool.slug, cardId: candidate.originalId }, candidate) : [];
   });
 
-const MAX_TOPIC_QUESTIONS = 8;
+/** Takes the first item of each list, then the second of each, and so on. */
+const interleave = <T>(lists: readonly (readonly T[])[]): T[] =>
+  lists
+    .flatMap((list) => list.map((item, turn) => ({ item, turn })))
+    .sort((a, b) => a.turn - b.turn)
+    .map(({ item }) => item);
+
+/** Returns each question of a quiz or its twin, whichever is fresher, with the result that counts in the score. */
+function listQuiz(pool: QuestionPool, progress: Progress, seed: string) {
+  const { slug, candidates } = pool;
+  const sorted = sortByLastSeen(pool, progress);
+  const originals = candidates.filter(
+    ({ source, question, originalId }) => source === 'quiz' && question.id === originalId,
+  );
+  return shuffle(originals, ({ originalId }) => originalId, seed)
+    .map((original) => {
+      const candidate = sorted.find(({ originalId }) => originalId === original.originalId) ?? original;
+      return {
+        question: select({ slug, cardId: original.originalId }, candidate),
+        result: findResult(slug, original.question, progress),
+        lastSeenMs: getLastSeenMs(slug, candidate, progress),
+      };
+    })
+    .sort((a, b) => a.lastSeenMs - b.lastSeenMs);
+}
 
 /**
- * Chooses questions of every kind from some lessons, finished or not: unseen ones first, taking turns between lessons.
- * @param coreSlugs The lessons that keep one unseen question for the final test, until all others have been asked.
+ * Chooses the questions of Test me. Topics take turns, and so do the lessons of each. Untried questions alternate with
+ * missed ones, and those that the learner knows come last.
+ * @param topics The chosen lessons of each topic.
  */
-export function selectTopic(
-  pools: readonly QuestionPool[],
+export function selectTestMe(
+  topics: readonly (readonly QuestionPool[])[],
   progress: Progress,
-  coreSlugs: readonly string[],
+  count: number,
+  seed: string,
 ): SelectedQuestion[] {
-  const ranked = pools.flatMap((pool) => {
-    const { slug } = pool;
-    const sorted = sortByLastSeen(pool, progress);
-    const keepsOne = coreSlugs.includes(slug) && listTestAnswers(progress, slug).length === 0;
-    // A question's twin may be asked after a miss, so one sitting has only one of the two.
-    return sorted
-      .filter(
-        (candidate) => candidate === sorted.find(({ originalId }) => originalId === candidate.originalId),
-      )
-      .map((candidate, index) => ({
-        question: select({ slug, cardId: candidate.originalId }, candidate),
-        lastSeenMs: getLastSeenMs(slug, candidate, progress),
-        turn: keepsOne && index === 0 ? Number.MAX_SAFE_INTEGER : index - Number(keepsOne),
-      }));
+  const queues = topics.map((pools) => {
+    const quizzes = shuffle(pools, ({ slug }) => slug, seed).map((pool) => listQuiz(pool, progress, seed));
+    const listWith = (wanted: FirstAttemptResult | null) =>
+      interleave(quizzes.map((quiz) => quiz.filter(({ result }) => result === wanted)));
+    return [...interleave([listWith(null), listWith('wrong')]), ...listWith('hinted'), ...listWith('right')];
   });
-  return ranked
-    .sort((a, b) => a.lastSeenMs - b.lastSeenMs || a.turn - b.turn)
-    .slice(0, MAX_TOPIC_QUESTIONS)
+  return interleave(queues)
+    .slice(0, count)
     .map(({ question }) => question);
 }
 
 /**
- * Returns a card id for each question that was ever answered. Unanswered questions only fill up to the length of
- * the quiz, so renaming a question neither resets its schedule nor adds a card.
+ * Returns a card id for each question that was ever missed and, in a finished lesson, for each other one that was
+ * answered, except skills. So a lesson that gains a question gains no card.
  */
 function listCardIds({ slug, candidates }: QuestionPool, progress: Progress): string[] {
-  const answeredIds = Object.keys(getLessonProgress(progress, slug).firstAnswers).filter((id) => {
-    const kind = candidates.find(({ question }) => question.id === id)?.question.kind;
-    return kind === undefined || REVIEWED_KINDS.has(kind);
+  const answeredIds = new Set([
+    ...Object.keys(getLessonProgress(progress, slug).firstAnswers),
+    ...listPracticeAnswers(progress, slug).map(({ cardId }) => cardId),
+  ]);
+  const missedIds = new Set(listMissedCardIds(progress, slug));
+  const questions = candidates.map(({ question }) => question);
+  return [...answeredIds].filter((id) => {
+    const question = findCurrent(questions, id);
+    if (!wasFinished(progress, slug)) return question && missedIds.has(id);
+    return !question || missedIds.has(id) || REVIEWED_KINDS.has(question.kind);
   });
-  const ids = new Set([...answeredIds, ...listPracticeAnswers(progress, slug).map(({ cardId }) => cardId)]);
-  const quiz = candidates.filter(
-    ({ source, question }) => source === 'quiz' && REVIEWED_KINDS.has(question.kind),
-  );
-  for (const { question } of quiz) if (ids.size < quiz.length) ids.add(question.id);
-  return [...ids];
 }
 
 interface ScheduledCard extends Card {
@@ -103,37 +128,41 @@ interface ScheduledCard extends Card {
   readonly isMissed: boolean;
 }
 
-/** Returns the questions that could be asked for a card, best first. */
-function rankCandidates(
-  { slug, cardId, pool, isMissed }: ScheduledCard,
-  progress: Progress,
-  isCore: boolean,
-): Candidate[] {
+/**
+ * Returns the questions that could be asked for a card, best first. A miss gets its own question or the twin. In a
+ * finished lesson, any other card may ask an unseen question of the quiz instead, but never that of the final test.
+ */
+function rankCandidates({ slug, cardId, pool, isMissed }: ScheduledCard, progress: Progress): Candidate[] {
   const sorted = sortByLastSeen(pool, progress);
   const questions = pool.candidates.map(({ question }) => question);
   const toCurrentId = (id: string) => findCurrent(questions, id)?.id ?? id;
   const cardIds = listCardIds(pool, progress).map(toCurrentId);
-  const keptForTest = isCore && listTestAnswers(progress, slug).length === 0 ? sorted[0] : undefined;
   // After a miss, the question that was missed counts as the card's own, even if it only stood in.
   const lastId = listPracticeAnswers(progress, slug).findLast(
     (answer) => answer.cardId === cardId,
   )?.questionId;
   const ownId =
     (isMissed && sorted.find(({ question }) => question.id === lastId)?.originalId) || toCurrentId(cardId);
+  const canStandIn = ({ source, question }: Candidate) =>
+    source === 'quiz' && REVIEWED_KINDS.has(question.kind) && wasFinished(progress, slug);
 
   function getRank(candidate: Candidate): number {
     const isUnseen = getLastSeenMs(slug, candidate, progress) === NEVER_SEEN;
-    if (isUnseen && candidate === keptForTest) return 5;
-    if (candidate.originalId === ownId) return isUnseen ? 0 : 2;
-    if (cardIds.includes(candidate.originalId) || !REVIEWED_KINDS.has(candidate.question.kind)) return 4;
+    if (candidate.originalId === ownId) return isUnseen || isMissed ? 0 : 2;
+    if (cardIds.includes(candidate.originalId)) return 4;
     return isUnseen ? 1 : 3;
   }
-  return sortBy(sorted, getRank);
+  return sortBy(
+    sorted.filter((candidate) => candidate.originalId === ownId || canStandIn(candidate)),
+    getRank,
+  );
 }
 
 export interface Review {
-  /** Those that are due, up to the daily limit: missed ones first, then the most overdue. */
+  /** Those that are due: missed ones first, then the most overdue. The daily limit holds back no miss. */
   readonly questions: readonly SelectedQuestion[];
+  /** How many cards were missed when they were last asked, due or not. */
+  readonly missedCount: number;
   /** Days until the next review: 0 if that is today, and Infinity without any card. */
   readonly waitDays: number;
 }
@@ -141,14 +170,8 @@ export interface Review {
 /**
  * Chooses a different question for each card that is due at `nowMs`, and prefers unseen ones. An incident that was
  * answered is a card too, and is asked again as it is.
- * @param coreSlugs The lessons that keep one unseen question for the final test.
  */
-export function selectReview(
-  pools: readonly QuestionPool[],
-  progress: Progress,
-  nowMs: number,
-  coreSlugs: readonly string[],
-): Review {
+export function selectReview(pools: readonly QuestionPool[], progress: Progress, nowMs: number): Review {
   const today = toDay(nowMs);
   const cards = [
     ...pools.flatMap((pool) =>
@@ -163,16 +186,15 @@ export function selectReview(
   const questions = shuffle(cards, getCardKey, String(today))
     .filter(({ isDue }) => isDue)
     .sort((a, b) => Number(b.isMissed) - Number(a.isMissed) || a.dueDay - b.dueDay)
-    .slice(0, limit)
+    .filter(({ isMissed }, i) => i < (isMissed ? MAX_REVIEWS_PER_DAY : limit))
     .flatMap((card) => {
       if (!card.pool) return { slug: card.slug, cardId: card.cardId, questionId: card.cardId, section: '' };
-      const candidate = rankCandidates(card, progress, coreSlugs.includes(card.slug)).find(
-        (other) => !used.has(other),
-      );
+      const candidate = rankCandidates(card, progress).find((other) => !used.has(other));
       if (!candidate) return [];
       used.add(candidate);
       return select(card, candidate);
     });
   const nextDay = Math.min(...cards.map(({ dueDay }) => dueDay));
-  return { questions, waitDays: Math.max(nextDay - today, limit === 0 ? 1 : 0) };
+  const missedCount = cards.filter(({ isMissed }) => isMissed).length;
+  return { questions, missedCount, waitDays: Math.max(nextDay - today, limit === 0 ? 1 : 0) };
 }

@@ -1,26 +1,26 @@
+import { lessons } from 'virtual:lessons';
 import { useEffect, useState } from 'react';
-import { coreLessons } from '#/web/pages/course/course-outline';
 import type { Progress } from '#/web/progress';
-import { listFinished } from './list-finished';
-import { INCIDENT_SLUG, listPracticeAnswers } from './practice-answers';
+import { INCIDENT_SLUG, listMissedCardIds, listPracticeAnswers, wasFinished } from './practice-answers';
 import type { Review } from './select-questions';
 
 export interface ReviewPlan extends Review {
-  /** How many finished lessons could not be fetched. */
+  /** How many lessons could not be fetched. */
   readonly missingCount: number;
 }
 
-/** Downloads the scheduler and the finished lessons, only if there is anything to review. Never rejects. */
+/** Downloads the scheduler and the lessons that have cards, only if there is anything to review. Never rejects. */
 async function loadPlan(progress: Progress): Promise<ReviewPlan> {
-  const slugs = listFinished(progress).map(({ slug }) => slug);
+  const slugs = lessons
+    .map(({ slug }) => slug)
+    .filter((slug) => wasFinished(progress, slug) || listMissedCardIds(progress, slug).length > 0);
   const hasCards = slugs.length > 0 || listPracticeAnswers(progress, INCIDENT_SLUG).length > 0;
   const modules =
     hasCards && (await Promise.all([import('./load-pools'), import('./select-questions')]).catch(() => null));
-  if (!modules) return { questions: [], waitDays: Infinity, missingCount: slugs.length };
+  if (!modules) return { questions: [], missedCount: 0, waitDays: Infinity, missingCount: slugs.length };
   const [{ loadPools }, { selectReview }] = modules;
   const { pools, missingCount } = await loadPools(slugs);
-  const coreSlugs = coreLessons.map(({ slug }) => slug);
-  return { ...selectReview(pools, progress, Date.now(), coreSlugs), missingCount };
+  return { ...selectReview(pools, progress, Date.now()), missingCount };
 }
 
 /** Returns today's review, or null while it loads. */

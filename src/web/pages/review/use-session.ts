@@ -1,4 +1,4 @@
-/** A sitting of the final test or of a review. It survives Back and reload. Its first attempts go to the progress. */
+/** A sitting of the final test, of Test me or of a review. It survives Back and reload. Its first attempts go to the progress. */
 
 import type { ListedPuzzle } from 'virtual:lesson-puzzle-index';
 import { useLayoutEffect, useState } from 'react';
@@ -16,7 +16,7 @@ export interface SessionWork {
   readonly result: FirstAttemptResult | null;
 }
 
-interface SelectedCase {
+export interface SelectedCase {
   readonly drill: ListedDrill;
   readonly caseId: CaseId;
 }
@@ -25,8 +25,11 @@ export type SessionQuestion = SelectedQuestion & SessionWork;
 export type SessionCase = SelectedCase & SessionWork;
 
 export interface Session {
+  readonly mode: 'final-test' | 'test-me' | 'review';
+  /** Set in a retry, which saves nothing: the sitting whose misses it asks again. */
+  readonly firstTry?: Session | undefined;
   readonly steps: readonly SessionQuestion[];
-  /** In the final test, these follow the questions. */
+  /** In a test, these follow the questions. */
   readonly cases?: readonly SessionCase[];
   /** In the final test, these come last. Their plays are in the progress. */
   readonly breaks?: readonly ListedPuzzle[];
@@ -34,7 +37,7 @@ export interface Session {
   readonly index: number;
 }
 
-const NO_SESSION: Session = { steps: [], index: 0 };
+const NO_SESSION: Session = { mode: 'review', steps: [], index: 0 };
 
 export const countSteps = ({ steps, cases = [], breaks = [] }: Session): number =>
   steps.length + cases.length + breaks.length;
@@ -42,26 +45,28 @@ export const countSteps = ({ steps, cases = [], breaks = [] }: Session): number 
 export const getSectionPath = (slug: string, section: string): string =>
   `/learn/${slug}/#${getHeadingId(section)}`;
 
+export interface SessionPlan extends Pick<Session, 'mode' | 'firstTry' | 'breaks'> {
+  readonly questions: readonly SelectedQuestion[];
+  readonly cases?: readonly SelectedCase[];
+}
+
 export function useSession() {
   const [session, setSession] = useState(NO_SESSION);
   const restored = useEntrySnapshot(() => session);
   useLayoutEffect(() => {
-    if (restored) setSession(restored);
+    // Release 4.0 saved its sittings without a mode.
+    if (restored?.mode) setSession(restored);
   }, [restored]);
 
   return {
     session,
     isActive: session.index < countSteps(session),
-    start(
-      questions: readonly SelectedQuestion[],
-      cases: readonly SelectedCase[] = [],
-      breaks: readonly ListedPuzzle[] = [],
-    ): void {
+    start({ questions, cases = [], ...rest }: SessionPlan): void {
       const saved = { responses: [], hints: 0 };
       setSession({
         steps: questions.map((question) => ({ ...question, saved, result: null })),
         cases: cases.map((selected) => ({ ...selected, saved, result: null })),
-        breaks,
+        ...rest,
         index: 0,
       });
     },

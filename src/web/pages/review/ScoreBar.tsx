@@ -1,0 +1,19 @@
+import styles from './ScoreBar.module.css';
+import { formatScore, type Score } from './score';
+
+const KINDS = ['right', 'hinted', 'wrong', 'untried'] as const;
+
+/** A score in words, under a bar with a segment for each question. */
+export function ScoreBar({ score }: { score: Score }) {
+  return (
+    <div className={styles.score} data-part="score">
+      <div className={styles.bar} aria-hidden="true">
+        {KINDS.flatMap((kind) =>
+          // biome-ignore lint/suspicious/noArrayIndexKey: the segments of a kind are all alike.
+          Array.from({ length: score[kind] }, (_, i) => <span key={kind + i} data-result={kind} />),
+        )}
+      </div>
+      <p>{formatScore(score)}</p>
+    </div>
+  );
+}

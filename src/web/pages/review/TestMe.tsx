@@ -1,0 +1,92 @@
+/** Shows the score of each topic and lesson, and lets the learner tick those to be tested on. */
+
+import type { ListedLesson } from 'virtual:lessons';
+import { useState } from 'react';
+import { formatCount } from '#/engine/text';
+import { type Topic, topics } from '#/web/pages/course/course-outline';
+import { MISSING_TOPICS } from '#/web/pages/course/missing-topics';
+import type { Progress } from '#/web/progress';
+import { Button, Checkbox, VisuallyHidden } from '#/web/ui';
+import { ScoreBar } from './ScoreBar';
+import { formatScore, getScore, SCORE_RULE } from './score';
+import styles from './TestMe.module.css';
+
+interface SelectionProps {
+  progress: Progress;
+  /** The slugs of the ticked lessons. */
+  selected: readonly string[];
+  onSelect: (slugs: readonly string[]) => void;
+}
+
+function TopicRow({ topic, progress, selected, onSelect }: SelectionProps & { topic: Topic }) {
+  const { title, lessons } = topic;
+  const tickedCount = lessons.filter(({ slug }) => selected.includes(slug)).length;
+  const isPartlyTicked = tickedCount > 0 && tickedCount < lessons.length;
+  const [isOpen, setIsOpen] = useState(isPartlyTicked);
+  function tick(changed: readonly ListedLesson[], isTicked: boolean): void {
+    const slugs = changed.map(({ slug }) => slug);
+    const others = selected.filter((slug) => !slugs.includes(slug));
+    onSelect(isTicked ? [...others, ...slugs] : others);
+  }
+  return (
+    <li className={styles.topic}>
+      <div className={styles.name}>
+        <Checkbox label={title} checked={tickedCount > 0} onChange={(isTicked) => tick(lessons, isTicked)} />
+      </div>
+      <ScoreBar score={getScore(lessons, progress)} />
+      <button
+        type="button"
+        className={styles.toggle}
+        aria-expanded={isOpen}
+        onClick={() => setIsOpen(!isOpen)}
+      >
+        {isPartlyTicked && `${tickedCount} of `}
+        {formatCount(lessons.length, 'lesson')}
+        <VisuallyHidden>{` on ${title}`}</VisuallyHidden>
+      </button>
+      {isOpen && (
+        <ul className={styles.lessons}>
+          {lessons.map((lesson) => (
+            <li key={lesson.slug}>
+              <Checkbox
+                label={lesson.term}
+                checked={selected.includes(lesson.slug)}
+                onChange={(isTicked) => tick([lesson], isTicked)}
+              />
+              <small>{formatScore(getScore([lesson], progress))}</small>
+            </li>
+          ))}
+        </ul>
+      )}
+    </li>
+  );
+}
+
+export function TestMe({
+  isLoading,
+  onStart,
+  ...props
+}: SelectionProps & { isLoading: boolean; onStart: () => void }) {
+  const count = props.selected.length;
+  const label = count > 0 ? `Test me on ${formatCount(count, 'lesson')}` : 'Tick a topic to start';
+  return (
+    <>
+      <div>
+        <ul className={styles.topics}>
+          {topics.map((topic) => (
+            <TopicRow key={topic.id} topic={topic} {...props} />
+          ))}
+        </ul>
+        <div className={styles.start} data-has-selection={count > 0 || undefined}>
+          <Button variant="primary" isLarge unavailable={count === 0 || isLoading} onClick={onStart}>
+            {isLoading ? 'Loading the questions…' : label}
+          </Button>
+        </div>
+      </div>
+      <p className={styles.note}>{SCORE_RULE}</p>
+      <p className={styles.note}>
+        <b>Studying for an exam?</b> {`This course doesn’t teach ${MISSING_TOPICS}.`}
+      </p>
+    </>
+  );
+}
