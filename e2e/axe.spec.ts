@@ -1,4 +1,4 @@
-// Accessibility checks of the home page, Review, the first lesson and the Lab, in each state and in both themes.
+// Accessibility checks of the home page, Practice, the first lesson and the Lab, in each state and in both themes.
 
 import { button, forEachTab, labFrame, openLabScenario, seekToEnd, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
@@ -22,7 +22,10 @@ for (const theme of themes) {
     await axe(`home, ${theme}, dialog open`);
   });
 
-  test(`Review and the final test have no axe violations (${theme.toLowerCase()})`, async ({ page, axe }) => {
+  test(`Practice and the final test have no axe violations (${theme.toLowerCase()})`, async ({
+    page,
+    axe,
+  }) => {
     await page.goto('practice/');
     await waitForPage(page);
     await selectTheme(page, theme);

@@ -52,10 +52,9 @@ for (const colorScheme of ['light', 'dark'] as const)
       for (const path of [
         '',
         'tour/',
-        'puzzles/',
         'lab/',
         'tools/',
-        'practice/',
+        'practice/?topic=clocks',
         'course/summary/',
         'learn/cap/',
       ]) {

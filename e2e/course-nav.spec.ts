@@ -63,7 +63,7 @@ test('the core course ends with what the learner has done, and what to do next',
     .click();
   const getLinks = (name: string) => page.getByRole('region', { name }).getByRole('link');
   await expect(getLinks('Not finished yet')).toHaveCount(coreSlugs.length - 1);
-  await expect(getLinks('What to do next')).toHaveText(['Your system', 'Review', 'Puzzles', 'Lab']);
+  await expect(getLinks('What to do next')).toHaveText(['Your system', 'Practice', 'Playground']);
   await axe('the summary');
 });
 
@@ -163,12 +163,9 @@ test('search and the glossary work offline without having been opened before', a
   await cleanUp();
 });
 
-test('opens the search with Ctrl+K, and practises a topic without any progress', async ({ page }) => {
+test('opens the search with Ctrl+K', async ({ page }) => {
   await page.goto('practice/');
-  await expect(page.getByRole('heading', { name: 'Nothing to review now' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Nothing to review yet' })).toBeVisible();
   await page.keyboard.press('ControlOrMeta+k');
   await expect(page.getByRole('dialog')).toBeVisible();
-  await page.keyboard.press('Escape');
-  await page.getByRole('group', { name: 'Topics' }).getByRole('button').first().click();
-  await expect(page.getByText('Review: 1 of 8')).toBeVisible();
 });

@@ -34,7 +34,7 @@ test('breaks a design by keyboard, across a reload, and earns its mark', async (
   await expect(getByPart(page, 'prompt')).toContainText('1 failure left');
   await press(page, 'Let the rest run', SKIP);
   await expect(headline(page)).toHaveText('You broke it Nora pays twice.');
-  await page.getByRole('link', { name: 'Puzzles', exact: true }).click();
+  await page.getByRole('link', { name: 'Practice', exact: true }).click();
   await expect(page.getByRole('link', { name: /: The gym membership/ })).toBeVisible();
 });
 

@@ -124,7 +124,7 @@ test('leads to one page that says whom each tool is for', async ({ page, axe }) 
   await waitForPage(page);
   await axe('the home page');
   const links = page.getByRole('navigation', { name: 'Main' }).getByRole('link');
-  await expect(links).toHaveText(['Course', 'Puzzles', 'Lab']);
+  await expect(links).toHaveText(['Learn', 'Playground', 'Practice']);
   await page.getByRole('contentinfo').getByRole('link', { name: 'Tools' }).click();
   const names = ['Your system', ...SIDE_TOOLS.map(({ name }) => name)];
   await expect(page.getByRole('main').getByRole('heading', { level: 2 })).toHaveText(names);

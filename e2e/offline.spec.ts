@@ -32,7 +32,7 @@ test('a new user completes the first lesson offline after one visit', { tag: '@f
   await expectProgressRestored(page);
   const { link, snapshot } = await copyRunLink(page, input, readClipboard);
   await expectLinkOpens(page, link, snapshot);
-  await page.getByRole('main').getByRole('link', { name: 'Lab', exact: true }).click();
+  await page.getByRole('main').getByRole('link', { name: 'Playground', exact: true }).click();
   await page.getByRole('link', { name: 'Paxos cluster' }).click();
   await expect(labFrame(page)).toContainText('3 acceptors');
   monitor.allow(/teach\/ \(/, 'the teachers’ page tries the network before the cache');
@@ -50,8 +50,8 @@ test('long pages and drills open offline', async ({ browser }) => {
   monitor.allow(/ERR_CONNECTION_REFUSED/, 'long pages try the network before the cache');
   await page.goto('course/');
   await expect(page.getByRole('list', { name: 'Three lengths' })).toBeVisible();
-  await page.goto('puzzles/');
-  await expect(page.locator('main a[href*="play/"]').first()).toBeVisible();
+  await page.goto('practice/?topic=clocks');
+  await expect(page.locator('main details[open] a[href*="play/"]').first()).toBeVisible();
   await page.goto('glossary/#quorum');
   await expect(page.locator('#quorum')).toBeInViewport();
   await page.goto('practice/strongest-model/');

@@ -94,7 +94,7 @@ test.describe('without popover, on a phone', () => {
     await expect(quiz).toBeHidden();
     await expect(getMainNav(page)).toBeHidden();
     await button(page, 'Menu').click();
-    await getMainNav(page).getByRole('link', { name: 'Lab' }).click();
+    await getMainNav(page).getByRole('link', { name: 'Playground' }).click();
     await expect(page).toHaveURL(/\/lab\/$/);
   });
 
@@ -110,7 +110,7 @@ test.describe('without popover, on a phone', () => {
       await toggle.click();
       await expect(getMainNav(page)).toBeHidden();
       await toggle.click();
-      await getMainNav(page).getByRole('link', { name: 'Lab' }).click();
+      await getMainNav(page).getByRole('link', { name: 'Playground' }).click();
       await expect(page).toHaveURL(/\/lab\/$/);
     });
   });

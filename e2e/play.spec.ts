@@ -131,12 +131,12 @@ test('shows the moves as a diagram: below the stage on a laptop, and in its plac
   await expectNoScrolling(page, 'the diagram');
 });
 
-test('follows the filtered list, also after a reload and Back', async ({ page }) => {
-  await open(page, 'puzzles/');
-  await page.getByRole('group', { name: 'Kind' }).getByText('Break').click();
-  await page.getByLabel('Topic').selectOption('Consensus');
-  const links = page.getByRole('main').getByRole('region').getByRole('link');
-  const titles = await links.allInnerTexts();
+test('follows a topic’s list, also after a reload and Back', async ({ page }) => {
+  await open(page, 'practice/');
+  await page.locator('#puzzles-consensus').click();
+  await expect(page).toHaveURL(/\?topic=consensus$/);
+  const links = page.locator('main details[open] a');
+  const titles = (await links.allTextContents()).map((title) => title.trim());
   expect(titles).toContain(getPuzzle('pick-the-leader').puzzle.title);
   expect(titles).not.toContain(getPuzzle('pay-twice').puzzle.title);
   const [first = '', second = '', third = ''] = titles;
@@ -148,22 +148,19 @@ test('follows the filtered list, also after a reload and Back', async ({ page })
   await expect(heading(page)).toHaveText(first);
   await page.reload();
   await waitForPage(page);
-  await expect(page.getByText('Part of this link is damaged.')).toBeHidden();
   for (const title of [second, third]) {
     await link(page, 'Skip').click();
-    await expect(heading(page)).toHaveText(title);
+    await expect(heading(page)).toContainText(title);
   }
-  await link(page, 'Puzzles').click();
+  await link(page, 'Practice').click();
   await expect(links).toHaveText(titles);
+  await expect(links.first()).toBeInViewport();
 });
 
-test('leads from a dare to the next one in the list', async ({ page }) => {
-  await open(page, 'puzzles/?kind=dare');
-  const links = page.getByRole('region', { name: 'Judge' }).getByRole('link');
-  const second = await links.nth(1).innerText();
-  await links.first().click();
-  await link(page, 'Skip').click();
-  await expect(heading(page)).toContainText(second);
+test('leads from the old list’s address to the puzzles in Practice', async ({ page }) => {
+  await page.goto('puzzles/?kind=dare#list');
+  await expect(page).toHaveURL(/practice\/\?kind=dare#puzzles$/);
+  await expect(page.getByRole('heading', { name: 'Puzzles' })).toBeInViewport();
 });
 
 test('explains a term in the rules on a tap', async ({ page }) => {
@@ -206,8 +203,7 @@ test('explains a damaged link, and opens its puzzle or the list', async ({ page,
     await expect(heading(page)).toHaveText(getPuzzle('beat-the-key').puzzle.title);
   }
   await page.goto('play/beet-the-key/');
-  await expect(page.getByText('There is no puzzle at this address')).toBeVisible();
-  await expect(heading(page)).toHaveText('Puzzles');
+  await expect(heading(page)).toHaveText('There is no puzzle at this address');
 });
 
 for (const colorScheme of ['light', 'dark'] as const) {
@@ -219,7 +215,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await solve(page, id);
       await axe(`${id}, won`);
     }
-    await open(page, 'puzzles/');
+    await open(page, 'practice/?topic=clocks');
     await axe('the list');
   });
 }

@@ -1,10 +1,32 @@
-// The final test of the core course.
+// Practice, Test me, and the final test of the core course.
 
 import { core, finalBreaks } from '../lessons/course';
 import { button, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
 
 const CASE_COUNT = 2;
+
+test('Test me works on a phone, survives a reload, and Back returns to Practice', async ({ page, axe }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('practice/');
+  await waitForPage(page);
+  await expect(page.getByRole('link', { name: 'Find a linearizable order' })).toBeInViewport();
+  await page.getByRole('link', { name: 'Choose topics' }).click();
+  for (const name of ['Replication and CAP', 'Consistency models', 'Clocks'])
+    await page.getByRole('checkbox', { name, exact: true }).check();
+  const start = button(page, /^Test me on \d+ lessons$/);
+  await expect(start).toBeInViewport({ ratio: 1 });
+  await start.click();
+  await button(page, 'Skip').press('Enter');
+  await page.reload();
+  await expect(page.getByRole('heading', { name: 'Test me: 2 of 15' })).toBeVisible();
+  await button(page, 'Stop').click();
+  await expect(page.getByRole('heading', { name: 'Test me: your result' })).toBeFocused();
+  await expect(page.getByText(/^This time: \d+ not tried$/)).toHaveCount(3);
+  await axe('the result of Test me');
+  await page.goBack();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Practice');
+});
 
 test('the final test shows all answers on a phone, survives a reload, and names the section to reread', async ({
   page,

@@ -20,7 +20,6 @@ const routes = [
   'lab/',
   'glossary/',
   'theory/',
-  'puzzles/',
   'tools/',
   ...SIDE_TOOLS.map(({ address }) => address.slice(1)),
   'about/',
@@ -193,7 +192,7 @@ test.describe('navigation', () => {
     const mainNav = page.getByRole('navigation', { name: 'Main' });
     await expect(mainNav).toBeHidden();
     await page.getByRole('button', { name: 'Menu', exact: true }).click();
-    await mainNav.getByRole('link', { name: 'Lab' }).click();
+    await mainNav.getByRole('link', { name: 'Playground' }).click();
     await expect(page).toHaveURL(/\/lab\/$/);
     await expect(page.locator('#menu:popover-open')).toHaveCount(0);
     // Without a lesson's outline button, the links fit.
@@ -239,7 +238,7 @@ test.describe('unknown URLs', () => {
     await expect.poll(() => page.evaluate(() => getComputedStyle(document.body).margin)).toBe('0px');
     await page.getByRole('link', { name: 'course page' }).click();
     await expect(page).toHaveURL(`${baseURL}course/`);
-    await expect(page.getByRole('heading', { level: 1, name: 'Course' })).toBeVisible();
+    await expect(page.getByRole('heading', { level: 1, name: 'Learn' })).toBeVisible();
   });
 });
 
@@ -297,8 +296,8 @@ test.describe('offline', () => {
   test('client-side navigation works after the first visit', async ({ browser }) => {
     const { server, page, cleanUp } = await startIsolatedSite(browser);
     await server.close();
-    await page.getByRole('link', { name: 'Lab', exact: true }).click();
-    await expect(page).toHaveTitle('Lab · Faultline');
+    await page.getByRole('link', { name: 'Playground', exact: true }).click();
+    await expect(page).toHaveTitle('Playground · Faultline');
     await cleanUp();
   });
 });

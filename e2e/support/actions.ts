@@ -136,5 +136,5 @@ export async function openLabScenario(page: Page, scenario: string): Promise<Loc
 }
 
 export async function openCoursePage(page: Page): Promise<void> {
-  await page.getByRole('banner').getByRole('link', { name: 'Course', exact: true }).click();
+  await page.getByRole('banner').getByRole('link', { name: 'Learn', exact: true }).click();
 }

@@ -32,6 +32,8 @@ describe('canonicalAddress', () => {
     ['Learn/CAP.HTM#the-quiz', 'learn/cap/#the-quiz'],
     ['practice/Lamport-Stamps/?case=1.2.7.', 'practice/lamport-stamps/?case=1.2.7'],
     ['learn/cap/?goal=short-cut%3E', 'learn/cap/?goal=short-cut'],
+    ['puzzles/', 'practice/#puzzles'],
+    ['puzzles?topic=clocks#list', 'practice/?topic=clocks#puzzles'],
     ['embed/puzzle/#pay-twice!', 'embed/puzzle/#pay-twice'],
     ['learn', 'course/'],
     ['learn/?a=1', 'course/?a=1'],

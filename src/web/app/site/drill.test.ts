@@ -19,7 +19,7 @@ test('every drill belongs to lessons of the course', () => {
   );
 });
 
-test.each(DRILLS)('Review leads to $id, which starts with a worked case, once', async ({ title }) => {
+test.each(DRILLS)('Practice leads to $id, which starts with a worked case, once', async ({ title }) => {
   await openSite('/practice/');
   await clickWhenReady(title, 'Try one yourself');
   expect(readTitle()).toBe(title);

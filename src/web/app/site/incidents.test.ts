@@ -74,11 +74,12 @@ test('a review asks a due incident without any finished lesson, and names the le
   const practice = { 'incident/slow-menu': answers, 'incident/removed': answers };
   await act(() => getProgressStore().importJson(JSON.stringify({ version: 10, lessons: {}, practice })));
   await expect.poll(readMain).toContain('1 question to review');
-  await clickWhenReady('Start today’s review', RELIABLE, LATENCY, 'See your results');
+  await clickWhenReady('Start review', RELIABLE, LATENCY, 'See your results');
   expect(listResults()).toEqual([true, false]);
-  expect(readTitle()).toBe('Review: 0 of 1 right');
-  expect(getElement('[aria-labelledby=reread] a').textContent).toBe('Latency is zero');
-  await expect.poll(readMain).toContain('Nothing to review now');
+  expect(readMain()).toContain('This time: 0 right, 1 wrong');
+  expect(getElement('main section li a').textContent).toBe('Latency is zero');
+  clickButtons('Practice');
+  await expect.poll(readMain).toContain('Your next review is tomorrow');
 });
 
 test('an unknown incident is not found', async () => {

@@ -21,7 +21,7 @@ test('a play outlasts a reload, and its win counts in the list', async () => {
   deliverCharges();
   expect(readParts('headline')[0]).toContain('You win in 3 moves');
   expect(getSaved()?.credit.mark).toBe('unaided');
-  await visit('/puzzles/');
+  await visit('/practice/');
   expect(readMain()).toMatch(/\D1 of \d+ solved/);
 });
 
@@ -32,15 +32,14 @@ test('a win after Show me is marked to revisit', async () => {
   expect(getSaved()?.credit.mark).toBe('revisit');
 });
 
-test('the list’s filter is in its address, and in the links to its puzzles', async () => {
-  await openSite('/puzzles/');
-  click(getElement('main input[value=defend]'));
-  expect(location.search).toBe('?kind=defend');
-  expect(findButton('Switch sides')).toBeUndefined();
-  click(getElement('main a[href*="play/"][href$="?kind=defend"]'));
+test('the old list’s address opens its topic in Practice, and a puzzle leads back there', async () => {
+  await openSite('/puzzles/?kind=break&topic=clocks#list');
+  expect([location.pathname, location.hash]).toEqual(['/practice/', '#puzzles']);
+  const [first, second] = document.querySelectorAll<HTMLElement>('main details[open] a');
+  click(first as HTMLElement);
   await expect.poll(() => readParts('panel')).toHaveLength(1);
-  expect(getElement('[data-part=panel]').dataset.kind).toBe('defend');
-  expect(findButton('Skip')?.getAttribute('href')).toContain('?kind=defend');
+  expect(findButton('Skip')?.getAttribute('href')).toBe(`../${second?.getAttribute('href')}`);
+  expect(findButton('Practice')?.getAttribute('href')).toBe('../../practice/?topic=clocks#puzzles-clocks');
 });
 
 test('opens the run on the stage in the Lab', async () => {

@@ -3,38 +3,95 @@ import { act } from 'react';
 import { expect, test } from 'vitest';
 import { coreLessons } from '#/web/pages/course/course-outline';
 import { getProgressStore } from '#/web/progress/use-progress';
-import { clickButtons, clickWhenReady, readParts } from '#/web/ui/render.fixture';
+import {
+  click,
+  clickButtons,
+  clickWhenReady,
+  findButton,
+  getElement,
+  readParts,
+} from '#/web/ui/render.fixture';
 import { getProgress, openSite, readMain, readTitle, reload, visit } from './site.fixture';
 
 const listAnswers = () => Object.values(getProgress().practice).flat();
 
-test('a review records a miss once, outlasts a reload, and names the section to reread', async () => {
-  await openSite('/practice/');
-  expect(readMain()).toContain('Nothing to review now');
-  const firstAnswers = {
-    retry: { answer: { kind: 'responses', responses: ['one'] }, isCorrect: false, hints: 0 },
-  };
-  const lessons = { neither: { isDone: true, finishedOn: '2020-01-01', firstAnswers } };
+const readScores = () => readParts('score').join('; ');
+
+async function importMisses(...ids: string[]): Promise<void> {
+  const miss = { answer: { kind: 'responses', responses: ['one'] }, isCorrect: false, hints: 0 };
+  const lessons = { neither: { firstAnswers: Object.fromEntries(ids.map((id) => [id, miss])) } };
   await act(() => getProgressStore().importJson(JSON.stringify({ version: 5, lessons })));
-  await clickWhenReady('Start today’s review', 'Yes', 'Next case', 'Yes', 'Next case', 'Yes');
-  expect(listAnswers()).toMatchObject([{ mode: 'review', isCorrect: false }]);
-  clickButtons('Next question');
+}
+
+const POSSIBILITIES_ID = 'safe-to-resend';
+const missAllCases = () => clickWhenReady('Yes', 'Next case', 'Yes', 'Next case', 'Yes');
+
+test('a review asks a miss of an unfinished lesson, outlasts a reload, and saves no retry', async () => {
+  await openSite('/practice/');
+  await expect.poll(readMain).toContain('Nothing to review yet');
+  await importMisses(POSSIBILITIES_ID);
+  expect(readMain()).toContain('Your weakest topic Unknown outcomes');
+  await clickWhenReady('Start review');
+  await missAllCases();
   await reload();
-  expect(readTitle()).toBe('Review: 2 of 3');
+  expect(readTitle()).toBe('Review: 1 of 1');
   clickButtons('Stop');
-  expect(readTitle()).toBe('Review: 0 of 1 right');
+  expect(readMain()).toContain('This time: 0 right, 1 wrong');
   expect(readMain()).toContain('Only some errors prove that a call failed');
-  await expect.poll(readMain).toContain('2 questions to review');
+  clickButtons('Retry the 1 I missed');
+  await missAllCases();
+  clickButtons('Stop');
+  expect(readMain()).toContain('Your retry: 0 right, 1 wrong');
+  expect(listAnswers()).toMatchObject([{ mode: 'review', isCorrect: false }]);
+  clickButtons('Practice');
+  await expect.poll(readMain).toContain('You have 1 missed question waiting');
 });
+
+test('Learn shows the same scores as Practice', async () => {
+  await openSite('/practice/');
+  await importMisses(POSSIBILITIES_ID);
+  const scores = readScores();
+  expect(scores).toMatch(/^0 right, 1 wrong, \d+ not tried; \d+ not tried/);
+  await visit('/course/');
+  expect(readScores()).toBe(scores);
+});
+
+test('Test me mixes the ticked topics without hints, and counts nothing that was skipped', async () => {
+  await openSite('/practice/');
+  const scores = readScores();
+  for (const label of document.querySelectorAll('label'))
+    if (['Clocks', 'Consensus'].includes(label.textContent)) click(label);
+  await clickWhenReady('Test me on');
+  for (let step = 1; step <= 15; step++) {
+    await expect.poll(readTitle).toBe(`Test me: ${step} of 15`);
+    await expect.poll(() => readParts('panel')).toHaveLength(1);
+    expect(findButton('Hint')).toBeUndefined();
+    clickButtons('Skip');
+  }
+  expect(readMain()).toMatch(/ClocksThis time: 9 not tried.*ConsensusThis time: 6 not tried/);
+  expect(findButton('Retry the')).toBeUndefined();
+  clickButtons('Practice');
+  await expect.poll(readTitle).toBe('Practice');
+  expect(readScores()).toBe(scores);
+});
+
+/** Picks options until the question has a first attempt, right or wrong. */
+async function answerAnyhow(): Promise<void> {
+  await expect.poll(() => readParts('panel')).toHaveLength(1);
+  click(getElement('[data-option]'));
+  while (listAnswers().length === 0) {
+    await clickWhenReady('Next case');
+    click(getElement('[data-option]'));
+  }
+}
 
 test('the final test records an answer, and then goes on with the other lessons', async () => {
   await openSite('/course/summary/');
-  await clickWhenReady('Start the test', 'Not at all');
+  await clickWhenReady('Start the test');
+  await answerAnyhow();
   const total = Number(readTitle()?.replace('Test: 1 of ', ''));
-  expect(readParts('feedback')[0]).toContain('Not quite');
-  expect(listAnswers()).toMatchObject([{ mode: 'final-test', testVersion: 2, isCorrect: false }]);
+  expect(listAnswers()).toMatchObject([{ mode: 'final-test', testVersion: 2 }]);
   clickButtons('Stop');
-  await expect.poll(readMain).toContain('A retry can repeat the work');
   await clickWhenReady('Continue the test');
   await expect.poll(readTitle).toBe(`Test: 1 of ${total - 1}`);
 });
@@ -71,9 +128,11 @@ test('a hint still counts after Stop and a new start, but not after its question
   await visit('/course/summary/');
   await clickWhenReady('Start the test');
   await expect.poll(() => readParts('feedback')[0]).toContain('Hint:');
-  clickButtons('Twice', 'Stop');
+  await answerAnyhow();
+  clickButtons('Stop');
   expect(readMain()).toContain('You got 0 of 1 question right without help');
-  expect(readMain()).toContain('Right with a hint');
+  expect(listAnswers()).toMatchObject([{ hints: 1 }]);
+  await expect.poll(readMain).toContain('Read “');
   expect(Object.values(getProgress().openHints)).toMatchObject([{ count: 0 }]);
 });
 

@@ -43,7 +43,7 @@ export function AboutPage() {
           </li>
           <li>Proofs. The lessons give the idea of an argument, and name the paper that has the rest.</li>
           <li>Production detail. Each protocol is cut down to what its lesson needs.</li>
-          <li>{`Some usual exam topics: ${MISSING_TOPICS}.`}</li>
+          <li>{`Some usual exam topics, such as ${MISSING_TOPICS}.`}</li>
           <li>Storage engines, batch processing, blockchains, and most of security.</li>
           <li>How to install or operate any particular product.</li>
         </ul>

@@ -106,7 +106,11 @@ export function PracticePage() {
 
   return (
     <div className={styles.page}>
-      <PageTitle className={styles.title}>Practice</PageTitle>
+      <div className={styles.top}>
+        <PageTitle>Practice</PageTitle>
+        <a href="#test-me">Test me</a>
+        <a href="#puzzles">Puzzles</a>
+      </div>
       <noscript>
         <p>Practice needs JavaScript. You can read the lessons without it.</p>
       </noscript>
@@ -116,7 +120,7 @@ export function PracticePage() {
         onReview={open}
         onTest={(slugs) => void startTestMe(slugs)}
       />
-      <Section id="exercises" title="Exercises" text="Work through a case, step by step.">
+      <Section id="exercises" title="Exercises" text="Work through a case.">
         <Exercises progress={progress} />
       </Section>
       <Section

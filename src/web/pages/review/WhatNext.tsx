@@ -18,7 +18,7 @@ function describeReview(plan: ReviewPlan | null): { title: string; text: string 
   if (questions.length > 0)
     return {
       title: `${formatCount(questions.length, 'question')} to review`,
-      text: 'What you know waits longer each time.',
+      text: missedCount > 0 ? 'Retry what you missed.' : 'See what you still remember.',
     };
   if (waitDays === Infinity)
     return { title: 'Nothing to review yet', text: 'The questions that you miss come back here.' };
@@ -81,7 +81,7 @@ export function WhatNext({ progress, isLoading, onReview, onTest }: WhatNextProp
             unavailable={isLoading}
             onClick={() => onTest(weakest.lessons.map(({ slug }) => slug))}
           >
-            Test me on it
+            Test me
           </Button>
         </Card>
       ) : (

@@ -7,7 +7,7 @@ import { getLessonProgress, getOwn, type Progress } from '#/web/progress/progres
 import { getResult, listPracticeAnswers } from './practice-answers';
 
 export const SCORE_RULE =
-  'Your score counts your first answer in a quiz, until Review or Test me asks that question. Then your latest answer there counts. Retries don’t count.';
+  'Your score counts your first answer to each quiz question. An answer in Review or Test me replaces it, but a retry doesn’t.';
 
 export type Score = Readonly<Record<FirstAttemptResult | 'untried', number>>;
 

@@ -6,7 +6,7 @@ import { clampTimestamps } from '#/web/progress/timestamps';
 import { listFinished } from './list-finished';
 import { createPool } from './question-pool';
 import { getSchedule, toDay } from './review-schedule';
-import { selectReview, selectTest, selectTopic } from './select-questions';
+import { selectReview, selectTest, selectTestMe } from './select-questions';
 
 /** Returns a local time, `days` after the lesson was finished. */
 const getTime = (days: number, hour = 12) => new Date(2026, 2, 9 + days, hour).getTime();
@@ -129,27 +129,23 @@ describe('getSchedule', () => {
 });
 
 describe('selectReview', () => {
-  const getIds = (
-    pools: ReturnType<typeof createPools>,
-    progress: Progress,
-    days = 100,
-    core: string[] = [],
-  ) => selectReview(pools, progress, getTime(days), core).questions.map(({ questionId }) => questionId);
+  const getIds = (pools: ReturnType<typeof createPools>, progress: Progress, days = 100) =>
+    selectReview(pools, progress, getTime(days)).questions.map(({ questionId }) => questionId);
 
   it('offers only due questions: missed ones first, then the most overdue', () => {
-    const pools = createPools(['known', 'right', 'new', 'missed']);
+    const pools = createPools(['known', 'right', 'missed']);
     const progress = createProgress(
       { known: true, right: true, missed: true },
       { 'cap/known': [answerOn(9)], 'cap/missed': [answerOn(9, { isCorrect: false })] },
     );
     expect(getIds(pools, progress, 0)).toEqual([]);
-    expect(getIds(pools, progress, 10)).toEqual(['missed', 'new', 'right']);
+    expect(getIds(pools, progress, 10)).toEqual(['missed', 'right']);
   });
 
-  it('offers twelve questions a day, counting earlier reviews but not tests', () => {
+  it('offers twelve questions a day, counting earlier reviews but not the final test', () => {
     const pools = createPools(Array.from({ length: 20 }, (_, i) => `q${i}`));
     const progress = createProgress(
-      {},
+      Object.fromEntries(Array.from({ length: 20 }, (_, i) => [`q${i}`, true])),
       { 'cap/q0': [answerOn(5)], 'cap/q1': [answerOn(5, { mode: 'final-test' })] },
     );
     expect(getIds(pools, progress, 5)).toHaveLength(11);
@@ -159,43 +155,63 @@ describe('selectReview', () => {
   it('lifts the limit when the next day starts, and not 24 hours later', () => {
     const pools = createPools(['q', 'r']);
     const evening = Array.from({ length: 12 }, () => answerOn(5, { answeredAtMs: getTime(5, 22) }));
-    const progress = createProgress({ q: true, r: false }, { 'cap/q': evening });
-    expect(selectReview(pools, progress, getTime(6, 3), [])).toEqual({ questions: [], waitDays: 1 });
-    expect(selectReview(pools, progress, getTime(6, 5), [])).toMatchObject({ questions: [{}], waitDays: 0 });
+    const progress = createProgress({ q: true, r: true }, { 'cap/q': evening });
+    expect(selectReview(pools, progress, getTime(6, 3))).toMatchObject({ questions: [], waitDays: 1 });
+    expect(selectReview(pools, progress, getTime(6, 5))).toMatchObject({ questions: [{}], waitDays: 0 });
   });
 
-  it('makes no card of a skill, and doesn’t ask one in place of another question', () => {
+  it('holds back no miss for the daily limit', () => {
+    const test = Array.from({ length: 15 }, () => answerOn(5));
+    const progress = createProgress({ q: true, r: false, s: true }, { 'cap/q': test });
+    expect(getIds(createPools(['q', 'r', 's']), progress, 5)).toEqual(['r']);
+  });
+
+  it('brings a skill back only after a miss, and asks none in place of another question', () => {
     const skill = { ...createQuestion('skill'), kind: 'fill-clocks' } as Question;
     const pools = [createPool('cap', { quiz: [createQuestion('q'), skill] })];
-    expect(getIds(pools, createProgress({ q: true, skill: false }))).toEqual(['q']);
+    expect(getIds(pools, createProgress({ q: true, skill: false }))).toEqual(['skill', 'q']);
+    expect(getIds(pools, createProgress({ q: true, skill: true }))).toEqual(['q']);
     expect(getIds(pools, createProgress({ q: true }))).toEqual(['q']);
   });
 
-  it('gives two cards different questions', () => {
-    const ids = getIds(createPools(['q', 'r'], ['spare']), createProgress({ q: true, r: true }));
-    expect([ids[0], new Set(ids).size]).toEqual(['spare', 2]);
+  it('asks only the misses of an unfinished lesson, at once', () => {
+    const { lessons } = createProgress({ q: false, r: true }, {}, null);
+    const cap = { ...getLessonProgress({ ...emptyProgress, lessons }, 'cap'), isDone: false };
+    const pools = createPools(['q', 'r', 'unseen']);
+    for (const days of [0, 100])
+      expect(getIds(pools, { ...emptyProgress, lessons: { cap } }, days)).toEqual(['q']);
   });
 
-  it('keeps no question back once the lesson has been tested', () => {
-    const progress = createProgress({ q: true }, { 'cap/q': [answerOn(1, { mode: 'final-test' })] });
-    expect(getIds(createPools(['q'], ['spare']), progress, 100, ['cap'])).toEqual(['spare']);
+  it('asks what Test me found missed in an unread lesson, from the next day', () => {
+    const practice = { 'cap/q': [answerOn(0, { isCorrect: false })], 'cap/r': [answerOn(0)] };
+    const asked = [0, 1, 100].map((days) =>
+      getIds(createPools(['q', 'r']), { ...emptyProgress, practice }, days),
+    );
+    expect(asked).toEqual([[], ['q'], ['q']]);
+  });
+
+  it('asks no more questions after a finished lesson has gained some', () => {
+    expect(getIds(createPools(['q', 'r', 'a', 'b', 'c']), createProgress({ q: true, r: true }))).toEqual([
+      'a',
+      'b',
+    ]);
   });
 
   it('prefers an unseen twin, then an unseen question, then what was seen longest ago', () => {
     const answers = [answerOn(1, { questionId: 'run-twin' }), answerOn(2, { questionId: 'spare' })];
     const asked = [0, 1, 2].flatMap((count) =>
       getIds(
-        createPools(['run'], ['spare']),
+        createPools(['run', 'spare']),
         createProgress({ run: true }, { 'cap/run': answers.slice(0, count) }),
       ),
     );
     expect(asked).toEqual(['run-twin', 'spare', 'run']);
   });
 
-  it('follows a miss with an unseen question, and repeats the missed one only if none is left', () => {
-    const pools = createPools(['q'], ['spare']);
+  it('asks a missed question itself, also if it only stood in for another', () => {
+    const pools = createPools(['q', 'spare']);
     const miss = answerOn(3, { questionId: 'spare', isCorrect: false });
-    expect(getIds(pools, createProgress({ q: false }))).toEqual(['spare']);
+    expect(getIds(pools, createProgress({ q: false }))).toEqual(['q']);
     expect(getIds(pools, createProgress({ q: true }, { 'cap/q': [miss] }))).toEqual(['spare']);
   });
 
@@ -205,18 +221,17 @@ describe('selectReview', () => {
     expect(getIds(pools, createProgress({ old: true }))).toEqual(['run-twin']);
   });
 
-  it('leaves an unseen question of a core lesson for the final test', () => {
-    expect(getIds(createPools(['q'], ['spare']), createProgress({ q: true }), 100, ['cap'])).toEqual(['q']);
+  it('asks the final test’s question, or its twin, only after the test has', () => {
+    const pools = createPools(['q'], ['run']);
+    const miss = answerOn(1, { mode: 'final-test', isCorrect: false });
+    expect(getIds(pools, createProgress({ q: true }))).toEqual(['q']);
+    expect(getIds(pools, createProgress({ q: true }, { 'cap/run': [miss] }))).toEqual(['run', 'q']);
   });
 
-  it.each([
-    ['renamed', createPools(['run', 'renamed'])],
-    ['removed', createPools(['run'])],
-    ['moved to the final test', createPools(['run'], ['q'])],
-  ])('keeps the due counts if a question is %s', (_, pools) => {
+  it('keeps the due counts if a question is renamed', () => {
     const progress = createProgress({ run: false, q: true }, { 'cap/q': [answerOn(3)] });
-    for (const version of [createPools(['run', 'q']), pools])
-      expect([0, 5, 100].map((days) => new Set(getIds(version, progress, days)).size)).toEqual([0, 1, 2]);
+    for (const pools of [createPools(['run', 'q']), createPools(['run', 'renamed'])])
+      expect([0, 5, 100].map((days) => new Set(getIds(pools, progress, days)).size)).toEqual([0, 1, 2]);
   });
 });
 
@@ -234,25 +249,26 @@ describe('selectTest', () => {
   });
 });
 
-it('practises a topic without any progress, with unseen questions first, and the final test’s last among them', () => {
-  const pools = createPools(['hard', 'q', 'r'], ['test']);
-  const listIds = (progress: Progress) =>
-    selectTopic(pools, progress, ['cap']).map(({ questionId }) => questionId);
-  expect(listIds(emptyProgress)).toEqual(['hard', 'q', 'r', 'test']);
-  expect(listIds(createProgress({}, { 'cap/hard': [answerOn(0)] }, null))).toEqual([
-    'q',
-    'r',
-    'test',
-    'hard',
-  ]);
-});
+describe('selectTestMe', () => {
+  const getIds = (pools: ReturnType<typeof createPools>, progress: Progress) =>
+    selectTestMe([pools], progress, 15, 'seed').map(({ questionId }) => questionId);
 
-it('practises at most eight questions of a topic, from each lesson in turn, and none with its twin', () => {
-  const quiz = ['run', 'a', 'b', 'c', 'd'].map(createQuestion);
-  const pools = ['cap', 'raft'].map((slug) => createPool(slug, { quiz }));
-  expect(selectTopic(pools, emptyProgress, []).map(({ slug, cardId }) => `${slug}/${cardId}`)).toEqual(
-    ['run', 'a', 'b', 'c'].flatMap((id) => [`cap/${id}`, `raft/${id}`]),
-  );
+  it('asks an unseen twin in place of its original, and never the final test’s question', () => {
+    expect(getIds(createPools(['run'], ['final']), createProgress({ run: true }))).toEqual(['run-twin']);
+  });
+
+  it('alternates untried and missed questions, and asks known ones last', () => {
+    const pools = createPools(['known', 'missed1', 'missed2', 'new1', 'new2']);
+    const ids = getIds(pools, createProgress({ known: true, missed1: false, missed2: false }));
+    expect(ids.map((id) => id.replace(/\d/, ''))).toEqual(['new', 'missed', 'new', 'missed', 'known']);
+  });
+
+  it('gives each topic the same share, however many lessons it has', () => {
+    const toPools = (...slugs: string[]) =>
+      slugs.map((slug) => createPool(slug, { quiz: ['a', 'b', 'c', 'd'].map(createQuestion) }));
+    const asked = selectTestMe([toPools('x', 'y', 'z'), toPools('cap')], emptyProgress, 6, 'seed');
+    expect(asked.map(({ slug }) => slug).sort()).toEqual(['cap', 'cap', 'cap', 'x', 'y', 'z']);
+  });
 });
 
 it('still reviews a lesson that was finished and then started again', () => {
