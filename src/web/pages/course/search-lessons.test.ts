@@ -108,6 +108,8 @@ it.each([
 
 it.each([
   ['review', '/practice/'],
+  ['puzzles', '/practice/'],
+  ['lab', '/lab/'],
   ['tools', '/tools/'],
   ['theory', '/theory/'],
   ['cheat sheet', '/theory/'],

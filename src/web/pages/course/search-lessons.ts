@@ -101,10 +101,16 @@ const listedPages = [
   })),
 ];
 
+/** What else learners call a page, by its path. */
+const OTHER_NAMES: Readonly<Record<string, readonly string[]>> = {
+  '/practice/': ['Review', 'Puzzles', 'Test me'],
+};
+
 const pageEntries = listedPages.flatMap(({ title, description, path }) => {
   const passage = { slug: null, title, path, section: '', text: description };
   return [
     toPhraseEntry(passage, `${title} ${path}`, BOOSTS.name),
+    ...(OTHER_NAMES[path] ?? []).map((name) => toPhraseEntry(passage, name, BOOSTS.name)),
     { ...toPhraseEntry(passage, description, BOOSTS.prose), kind: 'prose' as const },
   ];
 });

@@ -98,7 +98,7 @@ WHERE parcels.order_id IS NULL
   },
   {
     id: 'review',
-    statement: 'After an incident, you ask which fallacy bit you',
+    statement: 'After an incident, you ask which fallacy caused it',
     risk: 'The false assumption stays in your code, so the same fault comes back.',
     firstStep:
       'Take the last incident with this call. Write down which of the eight fallacies caused it, who repairs that, and by when.',
