@@ -15,7 +15,7 @@ for (const theme of themes) {
     await selectTheme(page, theme);
     await axe(`home, ${theme}`);
     for (const fault of ['Cut the link', 'Crash B', 'Make B slow']) await button(page, fault).click();
-    await expect(page.getByText('A can’t tell: all three faults look the same.')).toBeVisible();
+    await expect(page.getByText('Server A can’t tell: all three faults look the same.')).toBeVisible();
     await axe(`home, ${theme}, everything tried`, 'main');
     await page.getByRole('button', { name: 'Delete it all' }).click();
     await expect(page.getByRole('dialog')).toBeVisible();

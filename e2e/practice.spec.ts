@@ -36,13 +36,13 @@ test('the final test shows all answers on a phone, survives a reload, and names 
   await waitForPage(page);
   await button(page, 'Start the test').click();
   await expect(page.locator('[data-option]').last()).toBeInViewport({ ratio: 1 });
-  await button(page, 'Not at all').click();
+  await button(page, 'The timeout has cancelled the booking.').click();
   await page.reload();
   await expect(page.locator('[data-part=feedback]')).toContainText('Not quite');
   await button(page, 'Stop').click();
   await expect(page.getByRole('heading', { name: 'Your results so far' })).toBeFocused();
   await expect(page.getByRole('region', { name: 'Worth another look' })).toContainText(
-    'A retry can repeat the work',
+    'Only some errors prove that a call failed',
   );
   await button(page, 'Continue the test').click();
   await expect(
