@@ -83,7 +83,7 @@ export const quiz = [
   }),
   ask.breakingPoint('slower-link', 'A cheaper link', variants.withBandwidth, {
     question:
-      'The camera sends a 200 kB picture each second, and none is dropped. The pizza is done at 80 s, and burns unless Sam sees that picture by 90 s. What is the highest bandwidth at which the pizza burns?',
+      'The camera sends a 200 kB picture each second, and none is dropped. The pizza is done at 80 s, and burns unless Sam sees the picture of that moment by 90 s. What is the highest bandwidth at which the pizza burns?',
     section: 'An overloaded link falls further and further behind',
     hints: ['How much data must cross the link before Sam sees the picture taken at 80 s?'],
     reason:
@@ -99,7 +99,7 @@ export const quiz = [
       text: 'Sam saves the pizza',
       checks: [run.counts('burnt', 0)],
       because:
-        'That link is enough for this pizza: the video may fall behind, as long as it is less than 10 s late at 80 s.',
+        'That link is enough for this pizza: the video may fall behind, as long as the picture taken at 80 s arrives by 90 s.',
     },
     broken: {
       text: 'The pizza burns',

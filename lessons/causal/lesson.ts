@@ -21,7 +21,7 @@ export const quiz = [
     {
       replaces: ['unrelated-greeting'],
       question:
-        'The phones keep causal order. Bob writes “Hi, all.”, then sees Ann’s question, then writes “Lunch?”. Both reach Cem before Ann’s question. Which does his screen show above it?',
+        'The phones keep causal order. Bob writes “Hi, all.”, then sees Ann’s question, then writes “Lunch?”. Both reach Cem before the question. Which does Cem’s screen show above the question?',
       pauseBefore: { type: 'invoked', node: 'Bob' },
       section: 'What counts as a cause?',
       hints: ['What was on Bob’s screen when he wrote each message?'],
@@ -49,7 +49,7 @@ export const quiz = [
         difference: 'Bob writes about the table first, and greets later',
         variant: withBobsPosts({ [WARNING]: 2000, [GREETING]: 3000 }),
         question:
-          'The phones keep causal order. Bob writes “We use it.”, then sees Ann’s question, then writes “Hi, all.” Both reach Cem before Ann’s question. Which does his screen show above it?',
+          'The phones keep causal order. Bob writes “We use it.”, then sees Ann’s question, then writes “Hi, all.” Both reach Cem before the question. Which does Cem’s screen show above the question?',
         options: [
           option('both', 'Both of Bob’s messages', [expectShown(WARNING), expectShown(GREETING)]),
           option('greeting', 'Only “Hi, all.”', [expectHeld(WARNING), expectShown(GREETING)]),
@@ -64,7 +64,7 @@ export const quiz = [
   ),
   ask.breakingPoint('ordered-links', 'Connections that keep their order', variants.withSlowQuestion, {
     question:
-      'Each link keeps its order, and phones show messages on arrival. Messages to and from Bob take 1 s. He answers Ann’s question after 1.4 s. Cem deletes the table 1 s after “Yes.”, unless he has the question. What is the smallest Ann-to-Cem delay at which he deletes it?',
+      'Each link keeps its order, and phones show messages on arrival. Messages to and from Bob take 1 s. He answers Ann’s question after 1.4 s. Cem deletes the table 1 s after he gets that answer, unless he has the question. What is the smallest Ann-to-Cem delay at which he does so?',
     section: 'An answer can overtake its question',
     hints: ['Two paths lead from Ann’s question to Cem’s decision. How long is the path through Bob?'],
     reason:

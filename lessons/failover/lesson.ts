@@ -44,7 +44,7 @@ export const quiz = [
           .because('B takes over, so only its lag counts: 0.2 s at 50 orders per second.')
           .rightIf('C is promoted', { knobs: { ...busyShop, promote: 'last listed' } }),
         option('thirty', '30 orders', numbers({ lost: 30 }))
-          .because('The lags don’t add up. Only the new primary’s counts: 0.2 s at 50 orders per second.')
+          .because('The lags don’t add up. Only the new primary’s lag counts: 0.2 s at 50 orders per second.')
           .rightIf('B lags by 600 ms', { knobs: { ...busyShop, lag: 600 } }),
       ],
       twin: {
@@ -146,11 +146,11 @@ export const quiz = [
   }),
   ask.breakingPoint('copies-stop', 'Trouble before the crash', variants.withCopiesLostFor, {
     question:
-      'Database A confirms 50 orders per second without waiting, and sends each to B 100 ms later. Then the network starts to lose every copy that A sends. Later, A crashes, and B takes over. What is the shortest time of lost copies that costs more than 20 confirmed orders?',
+      'Database A confirms 50 orders per second without waiting, and sends B a copy of each 100 ms later. From some moment until A crashes, the network loses every copy that A sends. Then B takes over. How long must that period be for B to lack more than 20 confirmed orders?',
     section: 'A failover loses what wasn’t copied yet',
-    hints: ['Which orders does B already lack when the first copy gets lost?'],
+    hints: ['Which orders has A confirmed, but not yet sent, when it crashes?'],
     reason:
-      'Twenty orders are 400 ms. B’s usual lag is 100 ms of that, which leaves 300 ms. The lag at the crash counts, not the usual lag.',
+      'A confirms 20 orders in 400 ms. B’s usual lag is 100 ms of that, which leaves 300 ms. The lag at the crash counts, not the usual lag.',
     label: 'Copies are lost for',
     unit: 'ms',
     from: 0,
@@ -215,6 +215,7 @@ export const finalQuestion = ask.transfer('four-replicas', 'A failover with four
   section: 'Ask every replica that could have the only copy',
   hints: ['How many replicas can lack a confirmed write?'],
   reason: 'If each write waits for k replicas, a failover is safe when fewer than k replicas are silent.',
+  isScale: true,
   options: [
     answer('one', 'Any one of the replicas').wrong(
       'A write didn’t wait for all replicas, so the one that answers may lack it.',

@@ -97,11 +97,11 @@ export const quiz = [
     (fastMs) => variants.withBackupAt(1240, variants.withClock(fastMs)),
     {
       question:
-        'All servers use hybrid clocks. A pizza is ordered at 1,100 ms, paid at 1,140 ms and baked at 1,180 ms. The backup has all steps stamped up to 1,240 ms. Only Payment’s clock is wrong. How fast must it be for “baked” to miss the backup?',
+        'All servers use hybrid clocks. A pizza is ordered at 1,100 ms, paid at 1,140 ms and baked at 1,180 ms. The backup has all steps stamped up to 1,240 ms. Only Payment’s clock is wrong: it is fast. What is the smallest error at which the backup lacks “baked”?',
       section: 'One fast clock pulls the others ahead',
       hints: ['Which time does Payment’s message bring to Kitchen? Does that time advance on the way?'],
       reason:
-        'Kitchen takes the time of “paid”, which is 1,140 ms plus the error. With an error of over 100 ms, both steps are stamped too late.',
+        '“Baked” is stamped after “paid”, whose time is 1,140 ms plus the error. With an error of over 100 ms, both steps are stamped too late.',
       label: 'Payment’s clock is fast by',
       unit: 'ms',
       from: 0,
@@ -113,7 +113,7 @@ export const quiz = [
         text: 'The backup has all three steps',
         checks: expectBackupLines(1, 1, 1),
         because:
-          'Then both times that Kitchen knows are inside the backup. It takes the later time, but its own clock doesn’t become fast.',
+          'With that error, “paid” is stamped before 1,240 ms. Kitchen takes the later of that time and its own 1,180 ms, and both are early enough.',
       },
       broken: {
         text: 'The backup has only the order',

@@ -86,15 +86,16 @@ export const quiz = [
     key: 40,
     tolerance: 10,
     safe: {
-      text: '“Paid” stands above “cooked”',
+      text: '“Paid” is listed before “cooked”',
       checks: [run.counts('misplaced', 0)],
       because:
-        'That message takes longer than Payment’s clock is ahead, so “cooked” still gets the later time.',
+        'With that delay, the message to Kitchen takes more than 45 ms, so “cooked” still gets the later time.',
     },
     broken: {
-      text: '“Cooked” stands above “paid”',
+      text: '“Cooked” is listed before “paid”',
       checks: [run.counts('misplaced of kitchen', { atLeast: 1 })],
-      because: 'It breaks sooner: only one message lies between “paid” and “cooked”, not two.',
+      because:
+        'The log is wrong with a longer delay too: only one message travels between “paid” and “cooked”.',
     },
   }),
   ask.transfer('reply-timestamp', 'The timestamp of the next line', {
@@ -217,7 +218,9 @@ export const finalQuestion = ask.transfer('two-messages', 'A worker’s next thr
   reason: 'A receive gets the larger of the two counters, plus 1. Any other event adds 1.',
   isScale: true,
   options: [
-    answer('received', '11').wrong('The message with the 9 would then have set the counter back.'),
+    answer('received', '11').wrong(
+      'That lets the message with timestamp 9 set the counter back. A Lamport clock only grows.',
+    ),
     answer('own', '17').wrong('That ignores the messages. A line would sort before the send that caused it.'),
     answer('no-step', '22').wrong(
       'Receiving is an event too, so it needs a timestamp larger than both counters.',

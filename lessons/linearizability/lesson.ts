@@ -83,11 +83,11 @@ export const quiz = [
   }),
   ask.breakingPoint('old-value-from', 'An old value, read later and later', variants.withReadAt, {
     question:
-      'Alice starts to write 1 at 85 ms. A message between her and server A takes 20 ms each way. The update to B is so slow that Bob always reads 0 from B’s copy. What is the earliest start at which his read breaks linearizability?',
+      'Alice starts to write 1 at 85 ms. A message between her and server A takes 20 ms each way, and A answers at once. The update to B is so slow that Bob always reads 0 from B’s copy. What is the earliest start at which his read breaks linearizability?',
     section: 'One moment inside each operation must explain every answer',
     hints: ['Draw Alice’s write as a bar. Until when could a single lamp still be off?'],
     reason:
-      'Alice hears “done” at 85 + 20 + 20 = 125 ms. Only a read that starts after that must see her write.',
+      'Alice hears “done” at 85 + 20 + 20 = 125 ms. Bob’s read must see her write only if it starts after that.',
     label: 'Bob’s read starts at',
     unit: 'ms',
     from: 0,

@@ -229,7 +229,7 @@ export const finalQuestion = ask.transfer('hotel-booking', 'A booking without a 
   section: 'Only some errors prove that a call failed',
   hints: ['Where could the first request be at 10:00:06?'],
   reason:
-    'After a timeout, the work may be done, may never be done, or may still be done later. A check rules out only the first case.',
+    'After a timeout, the work may be done, may never be done, or may still be done later. The empty list rules out only the first case.',
   options: [
     answer('cancelled', 'The timeout has cancelled the booking.').wrong(
       'Closing the connection ends your waiting. It doesn’t take back a request that has left.',

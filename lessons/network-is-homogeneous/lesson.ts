@@ -94,11 +94,11 @@ export const quiz = [
   }),
   ask.breakingPoint('longest-pause', 'A timeout with a minimum', variants.pauseWithMinimum, {
     question:
-      'Today, answers take 10 ms in the office, 120 ms on the train and 600 ms on the ferry. After its first answer, each app sets its timeout to 3 times that, but at least 450 ms. Then Sam pauses before he answers. What is the shortest pause that causes a false alarm?',
+      'Answers take 10 ms in the office, 120 ms on the train and 600 ms on the ferry. Each app measures one answer, and sets its timeout to 3 × that time, but at least 450 ms. Then Sam pauses before his next answers. What is the shortest pause that causes a false alarm?',
     section: 'A pause needs the same margin on every link',
     hints: ['Work out each app’s timeout. Which timeout is closest to that app’s usual answer time?'],
     reason:
-      'The margins are 440 ms in the office, 330 ms on the train and 1,200 ms on the ferry. The smallest decides, not the fastest or the slowest link.',
+      'The margins are 440 ms in the office, 330 ms on the train and 1,200 ms on the ferry. The smallest margin decides, not the link’s speed.',
     label: 'Sam’s pause',
     unit: 'ms',
     from: 0,

@@ -192,7 +192,10 @@ export const finalQuestion = ask.transfer('stock-scanner', 'A scanner in a wareh
       'After a crash between the two writes, the repeat looks new, and the box counts twice.',
     ),
     answer('together', 'Save the ID and the stock in one transaction.').right(
-      'A crash leaves both or neither. So the repeat is skipped exactly if the box was counted.',
+      'After a crash, both are saved or neither is. So the repeat counts the box only if the first try didn’t.',
+    ),
+    answer('parallel', 'Save the ID and the stock in parallel.').wrong(
+      'The server can still crash when one write has finished and the other hasn’t.',
     ),
     answer('ack-first', 'Acknowledge, and then change the stock.').wrong(
       'The scanner stops repeating, so a crash just after the acknowledgement loses the box.',

@@ -31,11 +31,11 @@ export const quiz = [
   }),
   ask.predict('exact-copy', 'A router that copies', variants.withoutIds('copy'), {
     question:
-      'Nora orders one pizza, with encryption, a MAC and a checked certificate. Sam remembers no IDs. Your router has no key, and sends him the order and an exact copy. How many pizzas does he bake?',
+      'Nora orders one pizza, with encryption, a MAC and a checked certificate. Sam keeps no IDs or counters. Your router has no key, and sends him the order and an exact copy. How many pizzas does he bake?',
     section: 'What if the router sends a copy?',
     hints: ['Which of Sam’s checks could give a different result for the copy?'],
     reason:
-      'A MAC shows who made a message, and that it is unchanged. It doesn’t show that the message is new.',
+      'A MAC shows who made a message and that it is unchanged, but not that it is new. That is why TLS also counts its messages.',
     pauseBefore: { type: 'delivered', kind: 'order', to: 'router' },
     isScale: true,
     options: [

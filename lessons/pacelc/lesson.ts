@@ -114,7 +114,7 @@ export const quiz = [
   }),
   ask.breakingPoint('lucky-read', 'Two replicas for writes, one for reads', variants.withDelayToNewYork, {
     question:
-      'Singapore confirms Leo’s write once one other city has replied “stored”. Dublin is 90 ms away. Ann’s read reaches New York 40 ms after that confirmation, and uses only that replica. What is the shortest delay from Singapore to New York at which she gets the old price?',
+      'Singapore confirms Leo’s write once one other city has replied “stored”. Dublin is 90 ms away, one way. Ann’s read reaches New York 40 ms after that confirmation, and uses only that replica. What is the shortest delay from Singapore to New York at which she gets the old price?',
     section: 'A read is fresh if its quorum overlaps the write’s',
     hints: [
       'The new price leaves for both cities at the same moment. How long does Singapore wait before it confirms?',

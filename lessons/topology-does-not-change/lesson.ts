@@ -96,7 +96,7 @@ export const quiz = [
   }),
   ask.breakingPoint('longest-ttl', 'A move on a slow network', variants.moveOnSlowLinks, {
     question:
-      'Every message takes 1.8 s. Sam moves just after the address book has sent Nora “Elm St”, and a hairdresser gets that shop 7 s later. Once her phone has the address, it orders twice per second. What is the shortest TTL at which an order reaches the hairdresser?',
+      'Every message takes 1.8 s. Sam moves just after the address book has sent Nora “Elm St”. He keeps Elm St open for 7 s. Then a hairdresser gets it. Once Nora’s phone has the address, it orders twice per second. What is the shortest TTL at which an order reaches the hairdresser?',
     section: 'A TTL starts when the answer arrives',
     hints: ['When does the phone’s TTL begin? When does its last order for Elm St arrive?'],
     reason:

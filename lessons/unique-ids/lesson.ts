@@ -112,7 +112,7 @@ export const quiz = [
       text: 'One order is refused',
       checks: numbers({ refused: 1, overwritten: 0 }),
       because:
-        'A smaller jump is enough: the clock must have reached the last ID’s time again by the next order.',
+        'A smaller jump is enough: the clock only has to show less than 410 ms when the second customer comes.',
     },
   }),
   ask.transfer('random-machine-ids', 'Machine IDs for sixty instances', {
