@@ -132,7 +132,8 @@ export const quiz = [
     broken: {
       text: 'Some orders fail',
       checks: [run.counts('failed orders', { atLeast: 20 })],
-      because: 'Orders fail earlier: 3 workers can handle only 25 orders per second.',
+      because:
+        'Fewer are enough: 11 leave 3 workers for the orders, and those can handle only 25 per second.',
     },
   }),
   ask.possibilities('ads-counter', 'A counter as a bulkhead', {

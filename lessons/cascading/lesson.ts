@@ -122,7 +122,7 @@ export const quiz = [
     section: 'To end the storm, take load away',
     hints: ['While every request fails, how many requests does one call cause?'],
     reason:
-      'While all requests fail, each call makes 3. From 7 calls per second, that is more than 20 requests, so the queue never empties.',
+      'While all requests fail, each call makes 3 requests. From 7 calls per second, that is more than 20 requests, so the queue never empties.',
     label: 'Calls per second',
     unit: '',
     from: 5,

@@ -21,7 +21,7 @@ export const quiz = [
     reason: 'Timestamps from one server only have to grow. They don’t have to tell the right time.',
     options: [
       option('right', 'Both servers keep “cancelled”.', bothCancelled).because(
-        'Both timestamps are 200 ms too late, so they are still in the right order.',
+        'Both timestamps are 200 ms too high, so they are still in the right order.',
       ),
       option('wrong', 'Both servers keep “ordered”.', bothOrdered)
         .because(

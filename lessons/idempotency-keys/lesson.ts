@@ -190,7 +190,7 @@ export const quiz = [
   }),
 ];
 
-export const finalQuestion = ask.transfer('keys-per-region', 'Retrying in another region', {
+export const finalQuestion = ask.transfer('keys-per-region', 'Where a retry arrives', {
   question:
     'A payment times out, and the app retries it 5 s later with the same key. Which retry can charge the card a second time?',
   exhibit: exhibit.proposal('Design note: payments in two regions', [

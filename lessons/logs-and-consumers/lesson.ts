@@ -106,7 +106,7 @@ export const quiz = [
       text: 'Refunds are paid again',
       checks: numbers({ repeated: { atLeast: 1 } }),
       because:
-        'A smaller batch is enough. Paying in time doesn’t help: the commit must reach the broker in time too.',
+        'A smaller batch is enough. The 3 s must cover the refunds, and also the travel of the batch and the commit.',
     },
   }),
   ask.transfer('email', 'An email in a Kafka transaction', {

@@ -82,7 +82,7 @@ export const quiz = [
   }),
   ask.breakingPoint('slow-yes', 'A slow answer', variants.withSlowAnswer, {
     question:
-      'The server posts your comment, and answers “I have it”. Then comments close, and it refuses even repeats. Your phone retries 1 s after its first try, and believes the first answer to arrive. Other messages take 0.35 s. How long must “I have it” take for the label to lie?',
+      'The server posts your comment, and answers “I have it”. Then comments close, and it refuses any retry. Your phone retries 1 s after its first try, and believes the first answer it gets. Other messages take 0.35 s. How long must “I have it” take for the phone to show “refused”?',
     section: 'The same key must get the same answer',
     hints: ['A timeout doesn’t change the label. When does the answer to the retry arrive?'],
     reason:
@@ -134,7 +134,7 @@ export const quiz = [
   }),
   ask.transfer('two-renames', 'Renaming a file twice', {
     question:
-      'A user renames a file twice. The app shows each name at once, and retries each change with its own idempotency key. It ends with “Final”, marked as saved. Which change keeps the server from ending with another name?',
+      'A user renames a file twice. The app shows each name at once, and retries each change with its own idempotency key. The app ends with “Final”, marked as saved. Which change keeps the server from ending with another name?',
     exhibit: exhibit.log('Server log', [
       '12:00:03  key 2  name = "Final"  200 OK',
       '12:00:05  key 1  name = "Draft"  200 OK',
@@ -144,7 +144,7 @@ export const quiz = [
     reason:
       'A key stops repeats, but doesn’t keep changes in order. Send them one at a time, or give each a version.',
     options: [
-      answer('serial', 'Send a rename only once the last is answered.').right(
+      answer('serial', 'Wait for the answer before the next rename.').right(
         '“Final” then leaves after “Draft” is saved, and the key makes any late copy of “Draft” harmless.',
       ),
       answer('same-key', 'Use the same key for every rename of the file.').wrong(

@@ -121,7 +121,7 @@ export const quiz = [
       text: 'Server B is declared dead',
       checks: [...expectDeclaredDead('B')],
       because:
-        'Less is enough. No answer has to be 4 questions late: 4 answers that are each a little late will do.',
+        'Less is enough. An answer that is only a little late is a miss too, and every answer has the same delay.',
     },
   }),
   ask.transfer('silent-worker', 'Reading a monitor’s log', {

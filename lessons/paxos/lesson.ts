@@ -90,7 +90,7 @@ export const quiz = [
       text: 'Bob gets the seat',
       checks: [run.returns('bob-books', 'Bob')],
       because:
-        'He can be later. Until Ann’s accept reaches S1, both report no value, and promise to reject it.',
+        'He can be later. Until Ann’s accept reaches S1, both S1 and S3 report no value, and promise to reject her accept.',
     },
   }),
   ask.transfer('choose-value', 'Choosing the value to propose', {

@@ -157,7 +157,7 @@ export const quiz = [
   }),
   ask.possibilities('confirm-then-log', 'Reviewing a phone contract', {
     question:
-      'After a crash, this service restarts and undoes both steps of every order whose last log entry is `begun`. An undo is safe to repeat, and also works before its step.',
+      'After a crash, this service restarts and undoes lines 2 and 3 of every order whose last log entry is `begun`. An undo is safe to repeat, and also works before its step.',
     exhibit: exhibit.code('contract.ts', [
       "await log.write(id, 'begun');",
       'await numbers.reserve(id);',

@@ -86,13 +86,13 @@ export const quiz = [
   }),
   ask.breakingPoint('four-shards', 'Four shards and a viral video', variants.withFourShards, {
     question:
-      'Four shards can each write 50 comments per second, and together they get 100. Video ★, which has one key, is about to get a share of those. The rest stay evenly spread over all four shards. What is the smallest share at which comments are rejected?',
+      'Four shards can each write 50 comments per second, and together they get 100. Video ★, which has one key, is about to get a share of those. The rest stay evenly spread over all four shards. What is the smallest share at which comments are rejected, sooner or later?',
     scene: 'compact shards',
     chart,
     section: 'Sharding spreads keys, not load',
     hints: ['What else does the shard of video ★ have to write?'],
     reason:
-      'That shard gets all comments on ★, and a quarter of the rest. Above a third, that is more than 50: for example, 36 + 64 ÷ 4 = 52.',
+      'One shard gets all comments on ★, and a quarter of the rest: 36 + 64 ÷ 4 = 52 per second. Its queue hides the 2 extra ones only until it is full.',
     label: 'Comments on ★',
     unit: '%',
     from: 0,
@@ -106,7 +106,7 @@ export const quiz = [
       because: 'With that share, the busiest shard still gets fewer than 50 comments per second.',
     },
     broken: {
-      text: 'One shard rejects comments',
+      text: 'One shard fills up, and then rejects',
       checks: [run.counts('rejectingShards', 1)],
       because: 'Less is enough, because the shard of video ★ also gets a quarter of the other comments.',
     },

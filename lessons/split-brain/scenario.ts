@@ -34,7 +34,10 @@ export const leaderStaysCutOff: Variant = { knobs: { partition: 0, majority: tru
 /** Just after a heartbeat has arrived, so that the silence starts with the partition. */
 const CUT_US = 1050 * ms;
 
-/** Nora books at the start of a partition around A, and Bob asks B much later. Heartbeats are quick, to add little silence. */
+/**
+ * Nora books at the start of a partition around A, and Bob asks B much later. B takes over if the partition lasts
+ * longer than 1.65 s, because it then swallows the last heartbeat that could arrive in time.
+ */
 export const withPartition = (seconds: number): Variant => ({
   knobs: { partition: 0, takeover: 1.9 },
   params: { heartbeatUs: 300 * ms },

@@ -212,7 +212,7 @@ export const finalQuestion = ask.transfer('payout-job', 'A payout that hangs', {
     'The timeout usually comes first. But if a timeout makes a program or a user repeat the call, the key must come before it.',
   options: [
     answer('key', 'A key that is the same in every run').right(
-      'The key repeats nothing. Next week’s timeout makes the queue run the job again, and the bank recognises the repeat.',
+      'A key causes no repeat. Next week’s timeout makes the queue run the job again, and the bank recognises the repeat.',
     ),
     answer('timeout', 'A timeout that throws after 10 s').wrong(
       'The job would then throw after a lost reply. The queue runs it again, and the driver is paid twice.',

@@ -103,7 +103,7 @@ export const quiz = [
       text: 'Nora gets only the room',
       checks: expectStatuses('committed', 'gave up'),
       because:
-        'An earlier vote is enough. The site still counts the airline’s yes, and its “commit” needs 0.4 s more.',
+        'A shorter delay is enough. The site still counts the airline’s yes, and its “commit” needs 0.4 s more.',
     },
   }),
   ask.predict('participant-restarts', 'Restarting a blocked participant', variants.airlineRestarts, {
