@@ -5,8 +5,7 @@ import { expect, type Page, test } from './support/fixtures';
 import { puzzleSlider } from './support/frame';
 import { openFolds } from './support/lesson-puzzles';
 import { listArticlePuzzleIds, sampleLessonVariants } from './support/lesson-slugs';
-import { quizPanel } from './support/quiz';
-import { goToStep } from './support/steps';
+import { goToSection } from './support/outline';
 
 const PHONE = { width: 390, height: 664 };
 const VIEWPORTS = [PHONE, { width: 1366, height: 650 }, { width: 1440, height: 900 }];
@@ -27,10 +26,6 @@ const measureBoxes = (page: Page) =>
   getByPart(page, 'article-puzzle').evaluateAll((boxes) =>
     boxes.map((element) => [Math.round(element.getBoundingClientRect().top + scrollY), element.clientHeight]),
   );
-
-/** Scrolls the opening's top to some pixels below the window's. */
-const scrollOpeningTo = (page: Page, top: number) =>
-  box(page).evaluate((element, top) => scrollBy(0, element.getBoundingClientRect().top - top), top);
 
 test.use({ viewport: PHONE, contextOptions: { reducedMotion: 'reduce' } });
 
@@ -68,60 +63,6 @@ for (const [slug, viewport] of sampleLessonVariants(VIEWPORTS, 9))
     await expect(page.getByText('Loading the cards…')).toHaveCount(0);
     expect(await measureBoxes(page)).toEqual(before);
   });
-
-const reveals: Record<string, (page: Page) => Promise<unknown>> = {
-  'a win': (page) => puzzleSlider(frame(page)).press('End'),
-  'Show me': (page) => button(frame(page), 'Show me').click(),
-  'the focus': (page) =>
-    explanation(page)
-      .getByRole('button')
-      .first()
-      .evaluate((term) => term.focus({ preventScroll: true })),
-  printing: (page) => page.emulateMedia({ media: 'print' }),
-};
-
-for (const [cause, reveal] of Object.entries(reveals))
-  test(`${cause} reveals an explanation`, async ({ page }) => {
-    // So high that the whole puzzle is in sight, above its explanation.
-    await page.setViewportSize({ width: 1440, height: 1400 });
-    await open(page);
-    await expect(frame(page)).toBeVisible();
-    await expect(explanation(page)).toHaveCSS('opacity', '0');
-    await reveal(page);
-    await expect(explanation(page)).toHaveCSS('opacity', '1');
-    expect(await page.evaluate(() => scrollY)).toBe(0);
-  });
-
-test('scrolling reveals an explanation in its place, and solves nothing', async ({ page, axe }) => {
-  await open(page);
-  const before = await measureBoxes(page);
-  await scrollOpeningTo(page, 4);
-  await axe('hidden explanations');
-  await expect(explanation(page)).toHaveCSS('opacity', '0');
-  await expect(explanation(page).getByRole('img', { name: /\$10 charged/ })).toHaveCount(1);
-  await scrollOpeningTo(page, -4);
-  await expect(explanation(page)).toHaveCSS('opacity', '1');
-  expect(await measureBoxes(page)).toEqual(before);
-  await expect(getByPart(page, 'steps')).not.toContainText('done');
-});
-
-test('a link reveals the explanation that it leads to, and no later one', async ({ page }) => {
-  await open(page, '#explanation-pay-twice');
-  await expect(explanation(page, 'pay-twice')).toHaveCSS('opacity', '1');
-  await expect(explanation(page, 'exactly-once')).toHaveCSS('opacity', '0');
-});
-
-test('an explanation shows its question again when the reader returns to its unsolved puzzle', async ({
-  page,
-}) => {
-  await open(page);
-  const question = page.getByText('How can Nora pay, and not know that she has paid?');
-  await scrollOpeningTo(page, -400);
-  await expect(question).toBeHidden();
-  await page.evaluate(() => scrollTo(0, 0));
-  await expect(question).toBeVisible();
-  await expect(explanation(page)).toHaveCSS('opacity', '0');
-});
 
 test('Shift+Tab leads from the quiz to the opening, and never drops the focus', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -163,38 +104,21 @@ test('says that the puzzles didn’t load, and shows the whole text', async ({ p
   await page.goto(PATH);
   await expect(page.locator('#load-failure')).toBeVisible();
   await button(page, 'Dismiss').click();
-  await expect(explanation(page)).toHaveCSS('opacity', '1');
+  await expect(explanation(page)).toBeVisible();
 });
 
-test('Show me counts towards finishing, and a restart reopens the lesson', async ({ page }) => {
+test('Show me counts towards finishing', async ({ page }) => {
   await open(page);
-  const recap = getByPart(page, 'recap');
-  await expect(recap.locator('..')).toHaveCSS('opacity', '0');
-  for (const [i, id] of listArticlePuzzleIds('neither').entries()) {
-    await goToStep(page, `Puzzle ${i + 1}`);
+  const end = getByPart(page, 'lesson-end');
+  for (const id of listArticlePuzzleIds('neither')) {
+    await goToSection(page, `puzzle-${id}`);
     await expect(box(page, id)).toBeFocused();
     await button(frame(page, id), 'Show me').click();
   }
-  await goToStep(page, 'Quiz');
-  for (const option of ['one', 'unknown', 'no', 'yes', 'no']) {
-    await expect(recap).not.toContainText('You have finished');
-    await quizPanel(page).locator(`[data-option=${option}]`).press('Enter');
-    await button(quizPanel(page), /^(Next|See your result)/).press('Enter');
-  }
-  await button(quizPanel(page), 'See the recap').press('Enter');
-  await expect(recap).toContainText('You have finished this lesson.');
-  await button(recap, /to revisit another day$/).press('Enter');
-  await expect(box(page)).toBeFocused();
+  await expect(end).toContainText('finish its quiz at any time');
 
   await open(page);
-  await expect(recap).toContainText('You have finished this lesson.');
-  await expect(recap.locator('..')).toHaveCSS('opacity', '1');
-  await button(page, 'Start this lesson again').click();
-  await button(page, 'Start again').press('Enter');
-  await expect(recap).toContainText('finish its quiz');
-  await page.evaluate(() => scrollTo(0, 0));
-  await expect(explanation(page)).toHaveCSS('opacity', '0');
-  await expect(explanation(page).getByRole('img', { name: /\$10 charged/ })).toHaveCount(1);
+  await expect(end).toContainText('finish its quiz at any time');
 });
 
 test.describe('without JavaScript', () => {
@@ -203,8 +127,6 @@ test.describe('without JavaScript', () => {
   test('has the goals, the explanations and their stills', async ({ page }) => {
     await page.goto(PATH);
     await expect(box(page)).toContainText('although she has paid');
-    await expect(explanation(page)).toHaveCSS('opacity', '1');
     await expect(explanation(page).getByRole('img', { name: /\$10 charged/ })).toBeVisible();
-    await expect(page.getByText('How can Nora pay, and not know that she has paid?')).toBeHidden();
   });
 });

@@ -81,7 +81,7 @@ test('shows one failure first, plays any mark of the map, and clears the marks o
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true });
 
-  test('drags a card with a finger, stops on the fatal step, and then shows the harm', async ({ page }) => {
+  test('drags a card with a finger, holds on the fatal step, and then shows the harm', async ({ page }) => {
     await open(page, 'last-pizza');
     const [from, to] = [await getGrip(page, 'ticket'), await getGrip(page, 'set', -20)];
     const session = await page.context().newCDPSession(page);
@@ -96,6 +96,8 @@ test.describe('on a phone', () => {
     await expect.poll(() => readOrder(page)).toEqual(['check', 'begin', 'ticket', 'set', 'commit', 'thank']);
     await page.reload();
     await button(page, 'Attack').tap();
+    await getByPart(page, 'caption').filter({ hasText: 'Fatal step' }).waitFor();
+    await button(page, 'Pause').tap();
     await expect(button(page, 'Play')).toBeInViewport();
     await expect(page.locator('[data-key-step=fatal]')).toContainText('Save the stock that you read');
     await expect(getByPart(page, 'design-stage')).toBeInViewport({ ratio: 0.99 });
@@ -133,16 +135,16 @@ test('hides an article’s explanation until the right reason, and then offers a
     .first()
     .evaluate((heading) => heading.scrollIntoView());
   const frame = page.locator('[data-kind=brief]');
-  const explanation = getByPart(page, 'spoiler').filter({ hasText: 'Reading twice' });
+  const conclusion = getByPart(page, 'conclusion');
   await buildDesign(frame, 'begin lock set ticket commit thank');
   await attack(frame);
   await button(frame, 'Go to part 2').click();
   await button(frame, /one after another/).click();
   await expect(frame).toContainText('They run at the same time');
-  await expect(explanation).not.toHaveAttribute('data-state', 'open');
+  await expect(conclusion).toHaveCount(0);
   await axe('the question');
   await button(frame, /sees the change/).click();
-  await expect(explanation).toHaveAttribute('data-state', 'open');
+  await expect(conclusion).toHaveCount(1);
   await button(frame, 'Attack by hand').click();
   await button(page, 'Back').click();
   await expect(getByPart(frame, 'headline')).toContainText('You win');

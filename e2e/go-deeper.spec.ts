@@ -1,4 +1,4 @@
-// The folded sections after a lesson's recap. `cap-journey.ts` follows a link into one in each browser.
+// The folded sections after a lesson's quiz. `cap-journey.ts` follows a link into one in each browser.
 
 import { getByPart, openLesson, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
@@ -46,7 +46,7 @@ test('Back and reload return to the same place in an open section', { tag: '@fir
   }
 });
 
-test('a folded puzzle loads once it is opened, with its explanation covered', async ({ page, axe }) => {
+test('a folded puzzle loads once it is opened', async ({ page, axe }) => {
   await openLesson(page, 'cap');
   const fold = getByPart(page, 'fold').filter({ has: page.locator('#puzzle-overdraw') });
   await getRow(page, 'In production').click();
@@ -54,8 +54,6 @@ test('a folded puzzle loads once it is opened, with its explanation covered', as
   await expect(getByPart(fold, 'panel')).toHaveCount(0);
   await fold.locator('summary').click();
   await expect(getByPart(fold, 'panel')).toBeVisible();
-  await fold.locator('#puzzle-overdraw').evaluate((puzzle) => puzzle.scrollIntoView());
-  await expect(getByPart(fold, 'spoiler')).toHaveAttribute('data-state', 'covered');
   await axe('Go deeper', '[data-part=fold]');
 });
 

@@ -83,13 +83,13 @@ test.describe('without popover, on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 } });
   test.beforeEach(({ context }) => removePopover(context));
 
-  test('the steps and the menu stay closed until they are opened, and their links work', async ({ page }) => {
+  test('the outline and the menu stay closed until they are opened, and their links work', async ({ page }) => {
     await openLesson(page, 'cap');
     const quiz = page
-      .getByRole('navigation', { name: 'Steps of this lesson' })
-      .getByRole('link', { name: 'Quiz' });
+      .getByRole('navigation', { name: 'Outline of this lesson' })
+      .getByRole('link', { name: /^Quiz/ });
     await expect(quiz).toBeHidden();
-    await button(page, 'Show the steps').click();
+    await button(page, 'Show the outline').click();
     await quiz.click();
     await expect(quiz).toBeHidden();
     await expect(getMainNav(page)).toBeHidden();
@@ -101,9 +101,9 @@ test.describe('without popover, on a phone', () => {
   test.describe('and without scripts', () => {
     test.use({ javaScriptEnabled: false });
 
-    test('the menu opens and closes, and the steps cover nothing', async ({ page }) => {
+    test('the menu opens and closes, and the outline covers nothing', async ({ page }) => {
       await page.goto('learn/cap/');
-      await expect(page.locator('#lesson-steps')).toBeHidden();
+      await expect(page.locator('#lesson-outline')).toBeHidden();
       const toggle = page.getByLabel('Menu', { exact: true }).filter({ visible: true });
       await toggle.click();
       await expect(getMainNav(page)).toBeVisible();

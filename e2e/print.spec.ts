@@ -48,7 +48,8 @@ test('a lesson prints as a handout', { tag: '@firefox' }, async ({ page }) => {
   await expect(getByPart(page, 'puzzle-placeholder').getByRole('img')).toHaveCount(4);
   await expect(page.getByText('Inside one process, a call')).toBeVisible();
   for (const id of listArticlePuzzleIds('neither'))
-    await expect(page.locator(`#explanation-${id}`)).toHaveCSS('opacity', '1');
+    await expect(page.locator(`#explanation-${id}`)).toBeVisible();
+  await expect(getByPart(page, 'pause').filter({ visible: true })).toHaveCount(0);
 });
 
 test('a handout is compact, and its key adds a page of its own', async ({ page }) => {

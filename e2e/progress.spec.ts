@@ -63,10 +63,8 @@ test('starts a quiz and then its lesson again, and keeps the first answer', asyn
   await waitForPage(page);
   const steps = page.getByRole('navigation', { name: 'Questions', exact: true });
   await button(steps, 'Result').click();
-  await button(page, 'See the recap').click();
   await button(page, 'Restart the questions').click();
   await button(steps, 'Result').click();
-  await button(page, 'See the recap').click();
   await expect(page.getByText('You have finished this lesson.')).toBeVisible();
 
   await button(page, 'Start this lesson again').click();

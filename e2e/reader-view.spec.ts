@@ -20,6 +20,7 @@ const PASSAGES = {
   goal: '#the-article [data-part=article-puzzle] :is([data-part=puzzle-placeholder] > p, [data-part=rules])',
   // The incident is prose too.
   prose: '.prose:not(:has(> nav)) > :is(h2, h3, h4, p, ul, ol, dl, pre, table, blockquote)',
+  question: '[data-part=pause] > :first-child',
   explanation: '[id^=explanation-] > p',
   statement: '#the-statement',
   foldTitle: '[data-part=fold] > summary > h2',

@@ -30,7 +30,7 @@ async function playOpening(page: PortablePage): Promise<void> {
 async function followLinks(page: PortablePage): Promise<void> {
   // The second visit to the quiz follows a link to the address that the page already has.
   for (const id of ['the-statement', 'the-quiz', 'the-quiz']) {
-    await click(page, `main :is(header, [data-part=steps]) a[href="#${id}"]`);
+    await click(page, `main :is(header, [data-part=outline]) a[href="#${id}"]`);
     await expectInView(page, `#${id}`);
   }
 
@@ -80,7 +80,7 @@ async function explainRequest(page: PortablePage): Promise<void> {
   await expectText(page, `${PLAYGROUND} [data-part=why-text]`);
 }
 
-/** Reads on from the playground, and follows the large buttons to the recap. */
+/** Reads on from the playground, and follows the large buttons to the result. */
 async function answerQuiz(page: PortablePage): Promise<void> {
   await reveal(page, `section:has(> ${PLAYGROUND}) + section > ${QUIZ}`);
   await click(page, `${QUIZ} [data-option=error]`);
@@ -93,10 +93,8 @@ async function answerQuiz(page: PortablePage): Promise<void> {
   }
   await click(page, '[data-part=next-step]');
   await expectInView(page, '[data-part=quiz-result]');
-  await click(page, '[data-part=next-step]', 'See the recap');
-  await expectInView(page, '[data-part=recap]', 'You have finished this lesson.');
-  // The recap's heading may have been in view before the page has scrolled there.
-  await expectInView(page, 'a[rel=next]');
+  await reveal(page, 'a[rel=next]');
+  await expectInView(page, '[data-part=lesson-end]', 'You have finished this lesson.');
 }
 
 /** Goes from the home page to the lesson's end, reloads, opens the next lesson, and searches. */
@@ -115,7 +113,7 @@ export async function finishCapLesson(page: PortablePage, baseUrl: string): Prom
 
   await page.reload();
   await expectText(page, 'html[data-hydrated]');
-  await expectInView(page, '[data-part=recap]', 'You have finished this lesson.');
+  await expectInView(page, '[data-part=lesson-end]', 'You have finished this lesson.');
   await expectInView(page, 'a[rel=next]');
   await click(page, 'a[rel=next]');
   await expectInView(page, 'h1', 'PACELC');

@@ -77,7 +77,7 @@ export async function watchControls(frame: Locator): Promise<() => Promise<strin
   };
 }
 
-/** Returns by how many pixels the frame is higher than the window below the steps' bar. */
+/** Returns by how many pixels the frame is higher than the window below the site's header. */
 export const measureOverflow = (frame: Locator): Promise<number> =>
   frame.evaluate((element) => {
     const probe = element.appendChild(document.createElement('div'));

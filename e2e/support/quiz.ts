@@ -30,11 +30,11 @@ export async function answerCorrectly(page: Page, input: InputDriver): Promise<v
 
 export async function goToNextStep(page: Page, input: InputDriver): Promise<void> {
   await input.press(getByPart(page, 'next-step'));
-  // The button is gone, so the focus must move to the next step or the recap.
-  await expect(page.locator('[data-part=quiz] > section:focus, [data-part=recap]:focus')).toHaveCount(1);
+  // The button is gone, so the focus must move to the next step.
+  await expect(page.locator('[data-part=quiz] > section:focus')).toHaveCount(1);
 }
 
-/** Answers the first lesson's questions, and ends at the recap. */
+/** Answers the first lesson's questions, and ends at their result. */
 export async function completeQuiz(page: Page, input: InputDriver): Promise<void> {
   await answerIncorrectly(page, input);
   await answerCorrectly(page, input);
@@ -48,5 +48,4 @@ export async function completeQuiz(page: Page, input: InputDriver): Promise<void
   }
   await goToNextStep(page, input);
   await expect(quizPanel(page)).toContainText('You got 1 of 3 questions right');
-  await goToNextStep(page, input);
 }

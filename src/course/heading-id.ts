@@ -27,8 +27,9 @@ export const STATEMENT_ANCHOR = 'the-statement';
 export const getStatementAnchor = (name: string, isExtra = false): string =>
   isExtra ? `the-${getHeadingId(name)}` : STATEMENT_ANCHOR;
 
-/** The heading of the code that ends a lesson's recap. */
+/** The headings of a lesson's recap: first its code, and then its takeaways. */
 export const BUG_AND_FIX_HEADING = 'The bug and its fix';
+export const TAKEAWAYS_HEADING = 'What to remember';
 
 /** Names a sandbox or a playground in its lesson's address and recordings. No puzzle may have this id. */
 export const SANDBOX_ID = 'sandbox';

@@ -7,6 +7,7 @@ import {
   getHeadingId,
   getPuzzleAnchor,
   SANDBOX_ID,
+  TAKEAWAYS_HEADING,
 } from '../../course/heading-id';
 import { listPlacedIds } from '../../course/puzzles/placed-puzzles';
 import { parseStatements } from '../../course/statement';
@@ -34,7 +35,7 @@ const LINK_PATTERNS = [
 const COMPONENT_IDS = {
   Sandbox: [SANDBOX_ID],
   Playground: [SANDBOX_ID],
-  Recap: ['what-to-remember', getHeadingId(BUG_AND_FIX_HEADING)],
+  Recap: [BUG_AND_FIX_HEADING, TAKEAWAYS_HEADING].map(getHeadingId),
   InProduction: ['in-production'],
 };
 

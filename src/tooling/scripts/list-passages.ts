@@ -7,7 +7,14 @@ import { createProcessor } from '@mdx-js/mdx';
 import { flatGroup } from 'd3-array';
 import remarkFrontmatter from 'remark-frontmatter';
 import remarkGfm from 'remark-gfm';
-import { getExplanationAnchor, getHeadingId, getPuzzleAnchor, getStatementAnchor } from '#/course/heading-id';
+import {
+  BUG_AND_FIX_HEADING,
+  getExplanationAnchor,
+  getHeadingId,
+  getPuzzleAnchor,
+  getStatementAnchor,
+  TAKEAWAYS_HEADING,
+} from '#/course/heading-id';
 import { readCourse } from '#/course/node/read-course';
 import { readPuzzles } from '#/course/node/read-puzzles';
 import type { Section } from '#/course/passage';
@@ -25,11 +32,10 @@ interface Node {
 }
 
 const PRODUCTION_HEADING = 'In production';
-const RECAP_HEADING = 'What to remember';
 
 /** The headings that components add. */
 const COMPONENT_HEADINGS: Readonly<Record<string, string>> = {
-  Recap: RECAP_HEADING,
+  Recap: BUG_AND_FIX_HEADING,
   InProduction: PRODUCTION_HEADING,
   Limitations: 'What this lesson leaves out',
   Sources: 'Sources',
@@ -143,7 +149,7 @@ async function listLessonSections(root: string, lesson: LessonFolder): Promise<S
     { section: '', text: summary },
     ...page,
     ...errors.map(({ means }) => ({ section: PRODUCTION_HEADING, text: means })),
-    ...takeaways.map((text) => ({ section: RECAP_HEADING, text })),
+    ...takeaways.map((text) => ({ section: TAKEAWAYS_HEADING, text })),
   ];
   const places = flatGroup(
     passages,

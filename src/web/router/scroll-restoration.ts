@@ -55,7 +55,7 @@ function recordPosition(): void {
   if (history.state?.key === visibleEntryKey) positions.set(visibleEntryKey, measurePosition());
 }
 
-/** Leaves out a puzzle's texts, which change, the steps' bar, which never moves, and folded text. */
+/** Leaves out a puzzle's texts, which change, a lesson's outline, which never moves, and folded text. */
 const listLandmarks = (tags = 'h1, h2, h3, p') =>
   [...document.querySelectorAll(`main :is(${tags}):not([data-part=panel] *, nav *)`)].flatMap((element) => {
     if (element.closest(FOLDED)) return [];

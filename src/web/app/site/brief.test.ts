@@ -73,7 +73,7 @@ test('plays any mark of the failure map, and clears the marks on an edit', async
   expect(readParts('mark')).toEqual([]);
 });
 
-test('a replay stops on its fatal step, and gives its verdict only at the end', async () => {
+test('a replay holds on its fatal step, and then ends by itself with its verdict', async () => {
   await openSite('/play/charge-once/');
   await clickWhenReady('Attack', 'All failures');
   stubBrowser({ prefersReducedMotion: false });
@@ -81,10 +81,9 @@ test('a replay stops on its fatal step, and gives its verdict only at the end', 
   await clickWhenReady('All failures');
   stopClock();
   clickButtons('Too slow');
-  playUntil(() => findButton('Play'));
-  playFor(10_000);
+  playUntil(() => readParts('caption')[0]?.startsWith('Fatal step'));
+  playFor(2500);
   expect([readParts('caption')[0], readHeadline()]).toEqual([expect.stringMatching(/^Fatal step/), '']);
-  clickButtons('Play');
   playUntil(readHeadline);
   expect(readHeadline()).toContain('Not yet');
 });

@@ -2,17 +2,14 @@
 /** A whole lesson, as its address opens it. `pages/lesson/lesson-page.test.tsx` has the quiz. */
 import { expect, test } from 'vitest';
 import { click, clickButtons, findButton, getElement, setInputValue } from '#/web/ui/render.fixture';
-import { getProgress, openSite, readTitle } from './site.fixture';
+import { getProgress, openSite, readTitle, visit } from './site.fixture';
 
 const getPuzzle = (id: string) => getElement(`#puzzle-${id}`);
-const listCovers = () =>
-  Array.from(document.querySelectorAll<HTMLElement>('[data-part=spoiler]'), ({ dataset }) => dataset.state);
 
-test('a win opens only its own explanation, and a restart keeps it', async () => {
+test('a win leads to its explanation, and a restart keeps the win', async () => {
   await openSite('/learn/neither/');
   expect(readTitle()).toBe('Unknown outcomes');
   expect(getElement('a[rel=next]').getAttribute('href')).toBe('../../learn/network-is-reliable/');
-  expect(listCovers()).not.toContain('open');
   expect(getProgress().lessons.neither?.isIntroTouched).toBeFalsy();
 
   setInputValue(
@@ -21,7 +18,6 @@ test('a win opens only its own explanation, and a restart keeps it', async () =>
     'input',
     'change',
   );
-  expect(listCovers().slice(0, 2)).toEqual(['open', 'covered']);
   expect(getProgress().lessons.neither?.isIntroTouched).toBe(true);
 
   click(findButton('Read why', getPuzzle('pay-in-silence')) as Element);
@@ -38,4 +34,17 @@ test('the header’s link names the statement that it leads to, which needn’t 
   await openSite('/learn/cascading/');
   expect(getElement('header a[href="#the-statement"]').textContent).toBe('Definition: Metastable failure');
   expect(getElement('#the-statement').textContent).toMatch(/^Definition\s*Metastable failure/);
+});
+
+test('the path that was chosen on the course page decides Next, and a lesson’s end can change it', async () => {
+  const readNext = () => getElement('a[rel=next]').getAttribute('href');
+  await openSite('/course/');
+  clickButtons('The essential lessons');
+  await visit('/learn/latency-is-zero/');
+  expect(readNext()).toBe('../../learn/failover/');
+  clickButtons('Switch to all');
+  expect(readNext()).toBe('../../learn/bandwidth-is-infinite/');
+  clickButtons('Switch to the');
+  await visit('/learn/network-is-homogeneous/');
+  expect(readNext()).toBe('../../learn/failover/');
 });

@@ -49,7 +49,8 @@ function walkLesson(): (string | undefined)[] {
   for (let i = 0; i < MAX_STEPS && !place.matches(NEXT_CARD); i++) {
     if (place.matches(PARTS)) names.push(place.dataset.step ?? (place.id || place.dataset.part));
     if (place.dataset.step) answer(place);
-    if (place.matches(LARGE_BUTTON)) {
+    // After a miss, the result leads back to that question.
+    if (place.matches(LARGE_BUTTON) && !place.textContent.startsWith('Retry the')) {
       click(place);
       place = document.activeElement as HTMLElement;
     } else place = readOn(place);
@@ -60,23 +61,27 @@ function walkLesson(): (string | undefined)[] {
 const { slugs } = readCourse('.');
 
 test.each(slugs)(
-  'the steps and the large buttons of %s lead through every part to the next lesson',
+  'the outline and the large buttons of %s lead through every part to the next lesson',
   async (slug) => {
     const { quiz }: LessonData = await import(`../../../../lessons/${slug}/lesson.ts`);
     const [mainPath = ''] = readFileSync(`lessons/${slug}/lesson.mdx`, 'utf8').split('<Recap');
     await openSite(`/learn/${slug}/`);
-    const steps = [...document.querySelectorAll<HTMLAnchorElement>('[data-part=steps] a')];
-    expect(steps.map(({ hash }) => document.querySelector(hash)?.id)).toEqual([
+    const listTargets = (entry: string) =>
+      [...document.querySelectorAll<HTMLAnchorElement>(`[data-part=outline] ${entry} > a`)].map(
+        ({ hash }) => document.getElementById(decodeURIComponent(hash.slice(1)))?.id,
+      );
+    expect(listTargets('li')).not.toContain(undefined);
+    expect(listTargets('[data-status=open]')).toEqual([
       ...listPlacedIds(mainPath).map((id) => `puzzle-${id}`),
       SANDBOX_ID,
       'the-quiz',
     ]);
     expect(walkLesson()).toEqual([
       ...listPlacedIds(mainPath).flatMap((id) => [`puzzle-${id}`, `explanation-${id}`]),
+      'recap',
       SANDBOX_ID,
       ...quiz.map(({ id }) => id),
       'quiz-result',
-      'what-to-remember',
     ]);
     const next = slugs[slugs.indexOf(slug) + 1];
     const cards = [...document.querySelectorAll<HTMLAnchorElement>(NEXT_CARD)];

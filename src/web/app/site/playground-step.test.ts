@@ -7,17 +7,17 @@ import { getProgressStore, saveUngradedPlay } from '#/web/progress/use-progress'
 import { clickButtons, getElement, readParts } from '#/web/ui/render.fixture';
 import { getProgress, openSite } from './site.fixture';
 
-const readStep = () => getElement('[data-part=steps] a[href="#sandbox"]').textContent;
+const readStatus = () => getElement('[data-part=outline] a[href="#sandbox"]').parentElement?.dataset.status;
 const save = (key: string, best: string[] | null = []) =>
   act(() => saveUngradedPlay(key, { moves: ['cut A B'], hints: 1, best }));
 
-test('the third goal ticks the step', async () => {
+test('the third goal ticks the playground', async () => {
   await openSite('/learn/cap/');
   for (const key of ['cap/playground a', 'cap/playground b', 'pacelc/playground c']) save(key);
   save('cap/playground c', null);
-  expect(readStep()).toBe('Playground ');
+  expect(readStatus()).toBe('open');
   save('cap/playground c');
-  expect(readStep()).toBe('Playground , done');
+  expect(readStatus()).toBe('done');
 });
 
 test.each([
@@ -27,22 +27,22 @@ test.each([
   ['rob-the-bank/short-cut', [], false],
   ['rob-the-bank/free play', [], false],
   ['keep-leo-waiting/round repair', [], false],
-])('%s with the win %j ticks the step: %s', async (key, best, isDone) => {
+])('%s with the win %j ticks the playground: %s', async (key, best, isDone) => {
   await openSite('/learn/cap/');
   save(key, best);
-  expect(readStep().endsWith(', done')).toBe(isDone);
+  expect(readStatus() === 'done').toBe(isDone);
 });
 
 test.each([
   ['cap', 'rob-the-bank/round numbers'],
   ['pacelc', 'keep-leo-waiting/unconfirmed-price'],
-])('progress of 4.0.0 ticks the step of %s, and a restart leaves %s as it is', async (slug, key) => {
+])('progress of 4.0.0 ticks the playground of %s, and a restart leaves %s as it is', async (slug, key) => {
   const file = readReleaseFiles('progress.json')['v4-0-0-everything'] as string;
   await openSite(`/learn/${slug}/`);
   await act(() => getProgressStore().importJson(file));
-  expect(readStep()).toBe('Playground , done');
+  expect(readStatus()).toBe('done');
   clickButtons('Start this lesson again', 'Start again');
-  await expect.poll(readStep).toBe('Playground , done');
+  await expect.poll(readStatus).toBe('done');
   const { moves, best } = JSON.parse(file).puzzles[key];
   expect(getProgress().puzzles[key]).toMatchObject({ moves, best, restarts: 0 });
 });

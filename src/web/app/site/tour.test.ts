@@ -125,6 +125,14 @@ test('the map links to the last page, which neither finishes the tour nor moves 
   expect(findButton('Continue the tour')).toBeDefined();
 });
 
+test('the last page leads to an essential lesson that the tour hasn’t shown, and chooses that path', async () => {
+  await openSite(`/tour/${pageIds.at(-1)}/`);
+  expect(findButton('Your system')?.getAttribute('href')).toContain('system/?open=shop');
+  expect(findButton('Next: ')?.getAttribute('href')).toContain('learn/latency-is-zero/');
+  clickButtons('Next: ');
+  expect(getProgress().settings.path?.value).toBe('essential');
+});
+
 test('the end of the last stop finishes the tour, unless a whole stop was skipped', async () => {
   const end = `/tour/${pageIds.at(-2)}/`;
   await openSite(end);

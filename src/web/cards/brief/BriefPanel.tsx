@@ -96,7 +96,7 @@ const renderTrayButton = ({ isSolution, send }: BriefState, isPrimary = false) =
 /** Reads the same before a win and a loss. */
 const REPLAY: Content = {
   layout: 'replay',
-  result: { prompt: 'Will these cards survive this attack?' },
+  result: { prompt: 'Watch the attack. The verdict follows.' },
   controls: null,
 };
 

@@ -106,7 +106,7 @@ export function useBrief({ loaded, saved, onChange, startsWithSolution = false }
       send({ type: 'attack', isSolution: false });
       onChange({ ...saved, moves: withTriedDesign(saved.moves, design) });
     },
-    /** The win is saved only now, because it reveals an article's explanation. */
+    /** The win is saved only now, because it puts the answer into a lesson's outline. */
     answer(index: number) {
       if (brief.reasons[index]?.rebuttal) return send({ type: 'wrong answer', index });
       onChange({ ...saved, best: listTriedDesigns(saved.moves) });

@@ -4,6 +4,8 @@ import { getActor, type RunEvent } from '#/engine/designs/describe-run';
 
 const ROUTINE = { flightMs: 420, pauseMs: 480 };
 const NOTABLE = { flightMs: 850, pauseMs: 1900 };
+/** Long enough to read its caption, which returns at the end. */
+const KEY = { ...NOTABLE, pauseMs: 3500 };
 
 export type Leg = 'request' | 'answer';
 
@@ -22,5 +24,7 @@ const isSurprise = (event: RunEvent): boolean =>
   getActor(event)?.status === 'late';
 
 /** Returns the time that each of an event's legs takes, and how long the stage then stands still. */
-export const getPace = (event: RunEvent, isKeyStep: boolean) =>
-  isKeyStep || isSurprise(event) ? NOTABLE : ROUTINE;
+export function getPace(event: RunEvent, isKeyStep: boolean) {
+  if (isKeyStep) return KEY;
+  return isSurprise(event) ? NOTABLE : ROUTINE;
+}

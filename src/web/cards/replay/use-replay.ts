@@ -28,7 +28,7 @@ export interface Replay extends Cursor {
 const pauseAt = (position: number): Cursor => ({ position, leg: undefined, status: 'paused' });
 
 /**
- * Plays a run event by event, and pauses on its key step. With reduced motion, it stands at the end.
+ * Plays a run event by event, and holds for a while on its key step. With reduced motion, it stands at the end.
  * @param source Must keep its identity. Another run starts the replay again.
  */
 export function useReplay(source: StageSource | null, startsAtEnd: boolean, firstEvent = 1): Replay {
@@ -56,7 +56,6 @@ export function useReplay(source: StageSource | null, startsAtEnd: boolean, firs
   // biome-ignore lint/correctness/useExhaustiveDependencies: each cursor gets one timer.
   useEffect(() => {
     if (!event || !pace || (status !== 'playing' && !leg)) return;
-    if (isKeyStep && !leg && position < events.length) return moveTo(pauseAt(position));
     const legs = listLegs(event);
     const next = leg
       ? { position, status, leg: legs[legs.indexOf(leg) + 1] }

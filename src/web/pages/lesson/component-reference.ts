@@ -48,25 +48,25 @@ const docs: ComponentDocs = {
       'Starts the section of each puzzle but the first. Its title is small, because the large headings are for ideas.',
     reads: [],
     props: {
-      title: 'The problem, without its answer. A link or a question’s `section` can name it, like a heading.',
+      title: 'The problem, without its answer. It names the section in the outline. A link or a question’s `section` can name it, like a heading.',
       children: 'What is new in this puzzle. Describe the system, not the controls.',
     },
     example: '<SetUp title="Attack your fix">\n\nThe browser now asks again after a timeout.\n\n</SetUp>',
   },
   Puzzle: {
     description:
-      'A puzzle, after its `<SetUp>`. Place each puzzle once: the required ones before the quiz, and optional ones after the recap. This order is also theirs in every list. Link to one with `#puzzle-<id>`.',
+      'A puzzle, after its `<SetUp>`. Place each puzzle once: the required ones before the quiz, and optional ones after it. This order is also theirs in every list. Link to one with `#puzzle-<id>`.',
     reads: [],
     props: { id: 'The id of a puzzle in `puzzles.ts`.' },
     example: '<Puzzle id="pay-twice" />',
   },
   Explanation: {
     description:
-      'Follows a puzzle. It opens with what all winning runs share, and names the idea, also for a reader who hasn’t played. Until a win or Show me, it is covered while its whole puzzle is in sight. After a win, “Read why” leads to it. Link to it with `#explanation-<id>`.',
+      'Follows a puzzle. It opens with what all winning runs share, and names the idea, also for a reader who hasn’t played. Its question and some air stand above it. After a win, “Read why” leads to it, and its heading joins the outline. Link to it with `#explanation-<id>`.',
     reads: [],
     props: {
       of: 'The id of the puzzle before it.',
-      question: 'The question that it answers. It stands on the cover, so it must give nothing away.',
+      question: 'The question that it answers. It stands right under the puzzle, so it must give nothing away.',
       children:
         'One `##` heading that states the idea, and then the text, with a `<Picture>` or `<Still>` of its conclusion.',
     },
@@ -188,7 +188,7 @@ const docs: ComponentDocs = {
     example: '<Limitations>\n\n- One client and one service.\n\n</Limitations>',
   },
   Quiz: {
-    description: 'The lesson’s two to four questions, one at a time, under the heading “Quiz”.',
+    description: 'The lesson’s questions, one at a time, under the heading “Quiz”. The way to the next lesson follows it. It ends the main path: later sections are folded under “Go deeper”, need titles that stand alone, don’t count as reading time, and can’t be a question’s `section`.',
     reads: ['quiz'],
     props: {},
     example: '<Quiz />',
@@ -209,8 +209,8 @@ const docs: ComponentDocs = {
   },
   Recap: {
     description:
-      'The lesson’s ending, after the Quiz: whether the lesson is finished, its takeaways, the next lesson, and then the bug beside its fix. Every lesson needs one. Like an explanation, it is covered until the quiz is done, or the reader scrolls on. It ends the main path: later sections are folded under “Go deeper”, need titles that stand alone, don’t count as reading time, and can’t be a question’s `section`. They link to its code as `#the-bug-and-its-fix`, and don’t repeat it.',
-    reads: ['quiz'],
+      'Ends the article, before the Playground or the Sandbox: the bug beside its fix, and then the `takeaways` of the front matter. Every lesson needs one. Later sections link to its code as `#the-bug-and-its-fix`, and don’t repeat it.',
+    reads: [],
     props: {
       children: 'At most two sentences that say where to look for the bug. Then a bug Snippet and its fix.',
     },
@@ -236,7 +236,7 @@ export function formatComponentReference(components: readonly ComponentDoc[] = c
   const preamble = [
     '# Lesson components',
     'Generated from `src/web/pages/lesson/component-reference.ts`. A test fails if this file is out of date; regenerate it with `npx vitest run src/web/pages/lesson/component-reference -u`.',
-    'A `lesson.mdx` file consists of prose and these components, and has no imports. Headings, lists, tables, code and links are plain Markdown. A page starts with the Opening and its Explanation. Each further section is a SetUp, a Puzzle and its Explanation, or a heading and its text. Then come the Playground or the Sandbox, the Quiz, the Recap and the optional reading. [Adding a lesson](../src/README.md#adding-a-lesson) has an example.',
+    'A `lesson.mdx` file consists of prose and these components, and has no imports. Headings, lists, tables, code and links are plain Markdown. A page starts with the Opening and its Explanation. Each further section is a SetUp, a Puzzle and its Explanation, or a heading and its text. The outline shows those titles and headings from the start, so they must not give a puzzle’s answer away. Then come the Recap, the Playground or the Sandbox, the Quiz and the optional reading. [Adding a lesson](../src/README.md#adding-a-lesson) has an example.',
   ];
   const sections = components.map(({ name, description, reads, props, example }) =>
     [

@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 /** Tests the page of a lesson without layout: what is rendered, stored, announced and focused. */
 
+import { type ListedLesson, lessons } from 'virtual:lessons';
 import { act, type ReactNode } from 'react';
 import { renderToString } from 'react-dom/server';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
@@ -10,6 +11,7 @@ import { stubBrowser } from '#/web/ui/browser.fixture';
 import { type Rendered, render } from '#/web/ui/render.fixture';
 import { loadAnswerKey } from './AnswerKey';
 import { LessonProvider } from './LessonContext';
+import { LessonEnd } from './LessonEnd';
 import { mdxComponents } from './mdx-components';
 import { prepareLesson } from './prepare-lesson';
 
@@ -52,8 +54,8 @@ describe('lesson page', () => {
   const components = (
     <>
       <Opening puzzle="pay-in-silence">Cut it.</Opening>
-      <Quiz />
       <Recap>The fix.</Recap>
+      <Quiz />
     </>
   );
 
@@ -107,6 +109,14 @@ describe('puzzles', () => {
     expect(getProgress().isDone).toBe(true);
   });
 
+  it('says under the quiz what gives the lesson its tick, without counting what is left', async () => {
+    await open(<LessonEnd key="end" frontMatter={lessons[0] as ListedLesson} />);
+    const getStatus = () => getPart('lesson-end').querySelector('p')?.textContent;
+    expect(getStatus()).toMatch(/ finish its puzzles and its quiz at any time\.$/);
+    for (const id of ids) solve(id);
+    expect(getStatus()).toMatch(/ finish its quiz at any time\.$/);
+  });
+
   it('prints the solutions in the answer key', async () => {
     await open(<div key="key">{await loadAnswerKey('neither')}</div>);
     expect(getPart('answer-key').textContent).toMatch(
@@ -120,7 +130,7 @@ describe('Quiz', () => {
   const choose = (id: string) => act(() => queryAll(`[data-option=${id}]`)[0]?.click());
 
   async function openQuiz(): Promise<void> {
-    await open(<Quiz key="quiz" />, <Recap key="recap">The fix.</Recap>);
+    await open(<Quiz key="quiz" />);
   }
 
   it('reopens on the first open question, and on the very first once the questions are restarted', async () => {
@@ -215,16 +225,6 @@ describe('Quiz', () => {
       choose(id);
     }
     expect(getPart('more-practice').textContent).toContain('1 task to revisit');
-  });
-
-  it('says at the recap what gives the lesson its tick, without counting what is left', async () => {
-    await openQuiz();
-    const getStatus = () => getPart('recap').querySelector('hgroup p')?.textContent;
-    expect(getStatus()).toMatch(
-      /^You have reached the end\. .* finish its puzzles and its quiz at any time\.$/,
-    );
-    act(() => finishQuiz());
-    expect(getStatus()).toMatch(/ finish its puzzles at any time\.$/);
   });
 
   it('asks an unseen twin in a second pass, and keeps the first answers', async () => {

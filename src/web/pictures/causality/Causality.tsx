@@ -87,10 +87,12 @@ function Picker({
   });
   const { x = 0, y = 0 } = points[control.index] ?? {};
   const props = useHandleProps(control, ({ currentTarget, clientX, clientY }) => {
-    const box = currentTarget.closest('svg')?.getBoundingClientRect();
-    if (!box) return control.index;
+    const svg = currentTarget.closest('svg');
+    if (!svg) return control.index;
+    const box = svg.getBoundingClientRect();
+    const zoom = box.height / svg.clientHeight || 1;
     const getDistance = (point: (typeof points)[number]) =>
-      Math.hypot(box.left + (point.x * box.width) / 100 - clientX, box.top + point.y - clientY);
+      Math.hypot(box.left + (point.x * box.width) / 100 - clientX, box.top + point.y * zoom - clientY);
     return findNearest(points.map(getDistance), 0);
   });
   return (

@@ -2,11 +2,11 @@ import { lessons } from 'virtual:lessons';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { GOALS } from '#/course/system/goals';
-import { NextLessonLink } from './LessonFooter';
+import { SystemLink } from './LessonEnd';
 
 const systemLinks = new Map(
   lessons.map((lesson) => {
-    const html = renderToStaticMarkup(<NextLessonLink frontMatter={lesson} />);
+    const html = renderToStaticMarkup(<SystemLink slug={lesson.slug} />);
     return [lesson.slug, /href="[^"]*\/(system\/[^"]*)"/.exec(html)?.[1]];
   }),
 );
