@@ -25,6 +25,7 @@ export function getSizeClasses(loaded: LoadedPuzzle): string {
   return cx(
     styles.sized,
     hasSlimBar && styles.slim,
+    puzzle.kind === 'brief' && styles.cards,
     isLow(loaded) && styles.low,
     isCrowded && styles.crowded,
     stripTerms(puzzle.rules).length > MAX_ONE_LINE_GOAL && styles.longGoal,
