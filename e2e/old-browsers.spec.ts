@@ -83,7 +83,9 @@ test.describe('without popover, on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 } });
   test.beforeEach(({ context }) => removePopover(context));
 
-  test('the outline and the menu stay closed until they are opened, and their links work', async ({ page }) => {
+  test('the outline and the menu stay closed until they are opened, and their links work', async ({
+    page,
+  }) => {
     await openLesson(page, 'cap');
     const quiz = page
       .getByRole('navigation', { name: 'Outline of this lesson' })

@@ -5,8 +5,8 @@ import { expect, type Page, test } from './support/fixtures';
 import { puzzleSlider } from './support/frame';
 import { openFolds } from './support/lesson-puzzles';
 import { listArticlePuzzleIds, sampleLessonVariants } from './support/lesson-slugs';
-import { getBox } from './support/stage';
 import { goToSection, outline } from './support/outline';
+import { getBox } from './support/stage';
 
 const PHONE = { width: 390, height: 664 };
 const LAPTOP = { width: 1366, height: 650 };
@@ -52,7 +52,9 @@ for (const [slug, viewport] of sampleLessonVariants([PHONE, LAPTOP, DESKTOP], 9)
   });
 
 for (const [slug, viewport] of sampleLessonVariants([PHONE, LAPTOP, DESKTOP, LARGE], 8))
-  test(`lesson ${slug}: no answer is on the screen with its whole puzzle (${viewport.width} px)`, async ({ page }) => {
+  test(`lesson ${slug}: no answer is on the screen with its whole puzzle (${viewport.width} px)`, async ({
+    page,
+  }) => {
     await page.setViewportSize(viewport);
     await openLesson(page, slug);
     await openFolds(page);

@@ -8,7 +8,7 @@ import { readCourse } from '#/course/node/read-course';
 import { listPlacedIds } from '#/course/puzzles/placed-puzzles';
 import type { LessonData } from '#/course/schema/lesson';
 import buttonStyles from '#/web/ui/buttons/Button.module.css';
-import { click, findButton, getElement } from '#/web/ui/render.fixture';
+import { click, findButton, getElement, setInputValue } from '#/web/ui/render.fixture';
 import { openSite } from './site.fixture';
 
 const PARTS =
@@ -33,6 +33,11 @@ function readOn(place: Element): HTMLElement {
 /** Gives the first answer, right or wrong, or has it shown, until the question's large button leads on. */
 function answer(question: HTMLElement): void {
   for (let i = 0; i < MAX_STEPS && !question.querySelector(`${LARGE_BUTTON}[data-part=next-step]`); i++) {
+    // A breaking point takes an answer only once its slider has moved.
+    if (question.querySelector('[data-part=commit][aria-disabled=true]')) {
+      const slider = getElement<HTMLInputElement>('input[type=range]', question);
+      setInputValue(slider, slider.value === slider.max ? slider.min : slider.max, 'input', 'change');
+    }
     const control =
       question.querySelector(LARGE_BUTTON) ??
       findButton('Show me', question) ??

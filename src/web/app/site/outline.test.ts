@@ -8,11 +8,14 @@ import { openSite, reload } from './site.fixture';
 
 const SECTION_HEIGHT = 1000;
 
-const listLinks = () => [...document.querySelectorAll<HTMLAnchorElement>('[data-part=outline] li > :first-child')];
+const listLinks = () => [
+  ...document.querySelectorAll<HTMLAnchorElement>('[data-part=outline] li > :first-child'),
+];
 const findIndex = (hash: string) => listLinks().findIndex((link) => link.hash === hash);
 const readStatus = () => getElement('[data-part=outline] p > span').textContent;
 const readMinutes = () => Number.parseInt(readStatus(), 10);
-const listTicked = () => listLinks().flatMap(({ hash, textContent }) => (textContent.endsWith(', done') ? hash : []));
+const listTicked = () =>
+  listLinks().flatMap(({ hash, textContent }) => (textContent.endsWith(', done') ? hash : []));
 const showSolution = () => click(findButton('Show me', getElement('#puzzle-pay-in-silence')) as Element);
 
 function scrollToSection(index: number): void {
@@ -27,27 +30,33 @@ beforeEach(async () => {
   vi.spyOn(Element.prototype, 'getBoundingClientRect').mockImplementation(function (this: Element) {
     return new DOMRect(0, sections.indexOf(this.closest('section')) * SECTION_HEIGHT - scrollY, 360, 400);
   });
+  scrollToSection(0);
 });
 
 test('names a puzzle by its problem, and adds its conclusion and its tick once it is done', () => {
   const conclusion = getElement('#explanation-pay-in-silence h2').textContent;
   const setUp = getElement('#puzzle-pay-twice').closest('section')?.querySelector('h2');
-  expect(`Your turn: ${listLinks()[findIndex('#puzzle-pay-twice')]?.textContent}`).toBe(`${setUp?.textContent}, to do`);
+  expect(`Your turn: ${listLinks()[findIndex('#puzzle-pay-twice')]?.textContent}`).toBe(
+    `${setUp?.textContent}, to do`,
+  );
   expect(getElement('[data-part=outline]').textContent).not.toContain(conclusion);
   const before = readMinutes();
   showSolution();
   expect(listTicked()).toEqual(['#puzzle-pay-in-silence']);
-  expect(getElement('[data-part=conclusion][href="#explanation-pay-in-silence"]').textContent).toBe(conclusion);
+  expect(getElement('[data-part=conclusion]').textContent).toBe(conclusion);
+  expect(getElement<HTMLAnchorElement>('[data-part=conclusion]').hash).toBe('#explanation-pay-in-silence');
   expect(readMinutes()).toBeLessThan(before);
 });
 
 test('says where you are, and counts the time down to the end', () => {
   const quizIndex = findIndex('#the-quiz');
-  const minutes = listLinks().slice(0, quizIndex + 1).map((link, index) => {
-    scrollToSection(index);
-    expect(getElement('[data-part=outline] [aria-current]')).toBe(link);
-    return readMinutes();
-  });
+  const minutes = listLinks()
+    .slice(0, quizIndex + 1)
+    .map((link, index) => {
+      scrollToSection(index);
+      expect(getElement('[data-part=outline] [aria-current]')).toBe(link);
+      return readMinutes();
+    });
   expect(minutes).toEqual(minutes.toSorted((a, b) => b - a));
   expect(minutes.at(-1)).toBeLessThan(Math.max(...minutes) / 2);
   scrollToSection(quizIndex + 1);

@@ -48,7 +48,8 @@ const docs: ComponentDocs = {
       'Starts the section of each puzzle but the first. Its title is small, because the large headings are for ideas.',
     reads: [],
     props: {
-      title: 'The problem, without its answer. It names the section in the outline. A link or a question’s `section` can name it, like a heading.',
+      title:
+        'The problem, without its answer. It names the section in the outline. A link or a question’s `section` can name it, like a heading.',
       children: 'What is new in this puzzle. Describe the system, not the controls.',
     },
     example: '<SetUp title="Attack your fix">\n\nThe browser now asks again after a timeout.\n\n</SetUp>',
@@ -66,7 +67,8 @@ const docs: ComponentDocs = {
     reads: [],
     props: {
       of: 'The id of the puzzle before it.',
-      question: 'The question that it answers. It stands right under the puzzle, so it must give nothing away.',
+      question:
+        'The question that it answers. It stands right under the puzzle, so it must give nothing away.',
       children:
         'One `##` heading that states the idea, and then the text, with a `<Picture>` or `<Still>` of its conclusion.',
     },
@@ -188,7 +190,8 @@ const docs: ComponentDocs = {
     example: '<Limitations>\n\n- One client and one service.\n\n</Limitations>',
   },
   Quiz: {
-    description: 'The lesson’s questions, one at a time, under the heading “Quiz”. The way to the next lesson follows it. It ends the main path: later sections are folded under “Go deeper”, need titles that stand alone, don’t count as reading time, and can’t be a question’s `section`.',
+    description:
+      'The lesson’s questions, one at a time, under the heading “Quiz”. The way to the next lesson follows it. It ends the main path: later sections are folded under “Go deeper”, need titles that stand alone, don’t count as reading time, and can’t be a question’s `section`.',
     reads: ['quiz'],
     props: {},
     example: '<Quiz />',

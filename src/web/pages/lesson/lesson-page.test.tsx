@@ -75,7 +75,7 @@ describe('lesson page', () => {
 });
 
 function finishQuiz(): void {
-  const finished = { mark: 'revisit', aidedOn: null } as const;
+  const finished = { mark: 'unaided', aidedOn: null } as const;
   getProgressStore().update('neither', (before) => ({
     ...before,
     credits: Object.fromEntries(neitherLesson.quiz.map(({ id }) => [id, finished])),
@@ -129,6 +129,11 @@ describe('Quiz', () => {
   const getStepId = () => document.querySelector<HTMLElement>('[data-step]')?.dataset.step;
   const choose = (id: string) => act(() => queryAll(`[data-option=${id}]`)[0]?.click());
 
+  function restart(): void {
+    press('Result');
+    press('Restart the questions');
+  }
+
   async function openQuiz(): Promise<void> {
     await open(<Quiz key="quiz" />);
   }
@@ -143,33 +148,19 @@ describe('Quiz', () => {
     expect(getStepId()).toBe('slow-request');
     await reopen();
     expect(getStepId()).toBe('refund-handler');
-    press('Restart the questions');
+    restart();
     await reopen();
     expect(getStepId()).toBe('slow-request');
   });
 
-  it('offers Skip only on an open question, and leads from the last to the result and the recap', async () => {
+  it('offers Skip only on an open question, and leads from the result to those that are left', async () => {
     await openQuiz();
     choose('one');
     expect(queryAll('[aria-label="Skip this question"]')).toEqual([]);
-    press(/^Question 3/);
-    for (const [i, id] of ['yes', 'yes', 'no'].entries()) {
-      if (i > 0) press('Next case');
-      choose(id);
-    }
-    expect(queryAll('[aria-current=step]')).toEqual([getButton(/^Question 3/)]);
-    press('See your result');
-    expect(getPart('step').textContent).toBe('You got 1 of 3 questions right on the first try.');
-    expect(queryAll('[data-part=quiz-result] li').map(({ textContent }) => textContent.trim())).toEqual([
-      'A slow request Right.',
-      expect.stringMatching(/Not answered\. Answer it now$/),
-      expect.stringMatching(/Missed 1 case\. Reread: \w/),
-    ]);
-    press(/^Answer it now/);
-    expect(getStepId()).toBe('refund-handler');
     press('Result');
-    press('See the recap');
-    expect(document.activeElement).toBe(getPart('recap'));
+    expect(getPart('quiz').textContent).toContain(`1 right, ${neitherLesson.quiz.length - 1} not tried`);
+    press(/^Answer the/);
+    expect(getStepId()).toBe('refund-handler');
   });
 
   it('skips questions, saves a question that was finished with help, and leads on', async () => {
@@ -185,23 +176,16 @@ describe('Quiz', () => {
     });
     expect(getPart('feedback').querySelector('a')?.hash).toBe('#only-some-errors-prove-that-a-call-failed');
     press('Next question');
-    expect(document.activeElement?.getAttribute('aria-label')).toMatch(/^Question 3 of 3/);
+    expect(document.activeElement?.getAttribute('aria-label')).toMatch(/^Question 3 of /);
   });
 
-  it('marks a question after any miss, and leads back to it from the recap', async () => {
+  it('marks a question after a miss, and leads back to it from the result', async () => {
     await openQuiz();
-    press(/^Question 1/);
-    choose('zero');
-    press(/^Question 2/);
-    choose('longer');
-    choose('unknown');
-    press(/^Question 1/);
-    press('Try a similar case');
     choose('zero');
     expect(getButton(/^Question 1/).getAttribute('aria-label')).toMatch(/Missed$/);
-    expect(getButton(/^Question 2/).getAttribute('aria-label')).toMatch(/Missed at first$/);
-    press('2 tasks to revisit another day');
-    expect(document.activeElement?.getAttribute('aria-label')).toMatch(/^Question 1/);
+    press('Result');
+    press('Retry the 1 I missed');
+    expect(document.activeElement?.getAttribute('aria-label')).toMatch(/^Question 1 of \d, again/);
   });
 
   it('shows a question’s mark only once its run has ended', async () => {
@@ -224,18 +208,18 @@ describe('Quiz', () => {
       if (i > 0) press('Next case');
       choose(id);
     }
-    expect(getPart('more-practice').textContent).toContain('1 task to revisit');
+    expect(getButton(/^Question 3/).getAttribute('aria-label')).toMatch(/Missed$/);
   });
 
   it('asks an unseen twin in a second pass, and keeps the first answers', async () => {
     await openQuiz();
     press(/^Question 1/);
     choose('one');
-    press('Restart the questions');
+    restart();
     expect(getPart('quiz').querySelector('[data-part=rules]')?.textContent).toContain('retries twice');
     choose('three');
     expect(getPart('panel').dataset.tone).toBe('success');
-    press('Restart the questions');
+    restart();
     choose('zero');
     expect(getProgress().questions['slow-request']?.responses).toEqual(['zero']);
     expect(Object.entries(getProgress().firstAnswers)).toMatchObject([['slow-request', { isCorrect: true }]]);
@@ -255,6 +239,6 @@ describe('Quiz', () => {
     const questions = { 'slow-request': { responses: ['zero'], hints: 0, isFinished: false } };
     getProgressStore().update('neither', (lesson) => ({ ...lesson, questions }));
     await openQuiz();
-    expect(getProgress().credits['slow-request']?.mark).toBe('revisit');
+    expect(getButton(/^Question 1/).getAttribute('aria-label')).toMatch(/Missed$/);
   });
 });

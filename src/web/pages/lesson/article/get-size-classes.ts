@@ -16,7 +16,7 @@ function isLow({ puzzle, module }: LoadedPuzzle): boolean {
 }
 
 /** Returns the classes that set `--frame-height` to the height of a puzzle's frame. */
-export function getSizeClasses(loaded: LoadedPuzzle): string {
+export function getSizeClasses(loaded: LoadedPuzzle): string | undefined {
   const { puzzle } = loaded;
   const hasSlimBar =
     (puzzle.kind === 'live' || puzzle.kind === 'defend') && !puzzle.timeline && !puzzle.chart;

@@ -66,7 +66,13 @@ export function Outline({ entries, minutes }: OutlineProps) {
         </button>
       </p>
       <progress aria-hidden className={styles.track} value={pathShare} />
-      <ol ref={listRef} id={LIST_ID} popover="auto" className={styles.list} onToggle={() => centreEntry(listRef.current, index)}>
+      <ol
+        ref={listRef}
+        id={LIST_ID}
+        popover="auto"
+        className={styles.list}
+        onToggle={() => centreEntry(listRef.current, index)}
+      >
         {entries.map((entry, i) => {
           const status = statuses[i];
           const conclusion = entry.kind === 'puzzle' && status === 'done' && !isAnswering && entry.conclusion;
