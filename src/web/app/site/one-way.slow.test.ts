@@ -8,7 +8,7 @@ import { readCourse } from '#/course/node/read-course';
 import { listPlacedIds } from '#/course/puzzles/placed-puzzles';
 import type { LessonData } from '#/course/schema/lesson';
 import buttonStyles from '#/web/ui/buttons/Button.module.css';
-import { click, findButton, getElement } from '#/web/ui/render.fixture';
+import { click, findButton, getElement, setInputValue } from '#/web/ui/render.fixture';
 import { openSite } from './site.fixture';
 
 const PARTS =
@@ -33,6 +33,11 @@ function readOn(place: Element): HTMLElement {
 /** Gives the first answer, right or wrong, or has it shown, until the question's large button leads on. */
 function answer(question: HTMLElement): void {
   for (let i = 0; i < MAX_STEPS && !question.querySelector(`${LARGE_BUTTON}[data-part=next-step]`); i++) {
+    // A breaking point takes an answer only once its slider has moved.
+    if (question.querySelector('[data-part=commit][aria-disabled=true]')) {
+      const slider = getElement<HTMLInputElement>('input[type=range]', question);
+      setInputValue(slider, slider.value === slider.max ? slider.min : slider.max, 'input', 'change');
+    }
     const control =
       question.querySelector(LARGE_BUTTON) ??
       findButton('Show me', question) ??
@@ -49,7 +54,8 @@ function walkLesson(): (string | undefined)[] {
   for (let i = 0; i < MAX_STEPS && !place.matches(NEXT_CARD); i++) {
     if (place.matches(PARTS)) names.push(place.dataset.step ?? (place.id || place.dataset.part));
     if (place.dataset.step) answer(place);
-    if (place.matches(LARGE_BUTTON)) {
+    // After a miss, the result leads back to that question.
+    if (place.matches(LARGE_BUTTON) && !place.textContent.startsWith('Retry the')) {
       click(place);
       place = document.activeElement as HTMLElement;
     } else place = readOn(place);
@@ -60,23 +66,27 @@ function walkLesson(): (string | undefined)[] {
 const { slugs } = readCourse('.');
 
 test.each(slugs)(
-  'the steps and the large buttons of %s lead through every part to the next lesson',
+  'the outline and the large buttons of %s lead through every part to the next lesson',
   async (slug) => {
     const { quiz }: LessonData = await import(`../../../../lessons/${slug}/lesson.ts`);
     const [mainPath = ''] = readFileSync(`lessons/${slug}/lesson.mdx`, 'utf8').split('<Recap');
     await openSite(`/learn/${slug}/`);
-    const steps = [...document.querySelectorAll<HTMLAnchorElement>('[data-part=steps] a')];
-    expect(steps.map(({ hash }) => document.querySelector(hash)?.id)).toEqual([
+    const listTargets = (entry: string) =>
+      [...document.querySelectorAll<HTMLAnchorElement>(`[data-part=outline] ${entry} > a`)].map(
+        ({ hash }) => document.getElementById(decodeURIComponent(hash.slice(1)))?.id,
+      );
+    expect(listTargets('li')).not.toContain(undefined);
+    expect(listTargets('[data-status=open]')).toEqual([
       ...listPlacedIds(mainPath).map((id) => `puzzle-${id}`),
       SANDBOX_ID,
       'the-quiz',
     ]);
     expect(walkLesson()).toEqual([
       ...listPlacedIds(mainPath).flatMap((id) => [`puzzle-${id}`, `explanation-${id}`]),
+      'recap',
       SANDBOX_ID,
       ...quiz.map(({ id }) => id),
       'quiz-result',
-      'what-to-remember',
     ]);
     const next = slugs[slugs.indexOf(slug) + 1];
     const cards = [...document.querySelectorAll<HTMLAnchorElement>(NEXT_CARD)];
