@@ -1,7 +1,6 @@
 // Finishes every lesson's questions on a phone, missing each first. `play.spec.ts` wins the puzzles.
 
 import type { Locator } from '@playwright/test';
-import { getQuestionState } from '../src/course/grading/question-state';
 import type { Question } from '../src/course/schema/quiz';
 import { sample } from '../src/engine/sim/testing/sample.fixture';
 import { button, getByPart, openLesson } from './support/actions';
@@ -9,23 +8,9 @@ import { expect, type Page, test } from './support/fixtures';
 import { pointerDriver } from './support/input-driver';
 import { lessonSlugs } from './support/lesson-slugs';
 import { goToNextStep, quizPanel } from './support/quiz';
+import { findAttempts, loadQuiz } from './support/responses';
 
 const PHONE = { width: 390, height: 664 };
-
-/** Returns the fewest responses that finish a question with a miss, by breadth-first search. */
-function findResponses(question: Question): readonly string[] {
-  const queue: string[][] = [[]];
-  for (const responses of queue) {
-    const { prompt, attempts } = getQuestionState(question, responses);
-    const misses = attempts.filter(({ isCorrect }) => !isCorrect).length;
-    if (!prompt && misses === 1) return responses;
-    if (!prompt || misses > 1 || attempts.length < responses.length) continue;
-    const next = prompt.options.map(({ id }) => [...responses, id]);
-    const isRight = (list: string[]) => Number(getQuestionState(question, list).attempts.at(-1)?.isCorrect);
-    queue.push(...next.toSorted((a, b) => isRight(a) - isRight(b)));
-  }
-  throw new Error(`${question.id} can't be finished after a miss.`);
-}
 
 /** Returns how far an option is below the top of its panel, in pixels. */
 const measureOffset = (option: Locator) =>
@@ -35,10 +20,29 @@ const measureOffset = (option: Locator) =>
       (element.closest('[data-part=panel]') as Element).getBoundingClientRect().top,
   );
 
+const measureStage = async (panel: Locator) =>
+  getByPart(panel, 'stage-area').evaluateAll((stages) => stages.map(({ clientHeight }) => clientHeight));
+
+async function missBreakingPoint(page: Page, question: Question): Promise<void> {
+  const panel = quizPanel(page);
+  const heights = await measureStage(panel);
+  await expect(getByPart(panel, 'commit')).toBeInViewport({ ratio: 0.99 });
+  await panel.getByRole('slider').fill(findAttempts(question, 1)[0]?.response ?? '');
+  await getByPart(panel, 'commit').click();
+  await expect(panel).toHaveAttribute('data-tone', 'failure');
+  await expect(getByPart(panel, 'feedback')).toBeInViewport({ ratio: 0.99 });
+  await button(panel, /^Holds at/).click();
+  await expect(button(panel, /^Holds at/)).toHaveAttribute('aria-pressed', 'true');
+  expect(await measureStage(panel)).toEqual(heights);
+}
+
 async function finishQuestion(page: Page, question: Question): Promise<void> {
+  if (question.kind === 'breaking-point') return missBreakingPoint(page, question);
   const panel = quizPanel(page);
   const goOn = panel.locator('[data-part=go-on]');
-  for (const { response, isCorrect } of getQuestionState(question, findResponses(question)).attempts) {
+  if (question.kind === 'predict')
+    await expect(panel.locator('[data-option]').last()).toBeInViewport({ ratio: 0.99 });
+  for (const { response, isCorrect } of findAttempts(question, 1)) {
     // A timestamp, such as "s:1,0,2", takes a key for each number.
     const ids = question.kind === 'fill-clocks' ? response.split(/[:,]/).slice(1) : [response];
     for (const id of ids.slice(0, -1)) await panel.locator(`[data-option="${id}"]`).click();
@@ -62,15 +66,13 @@ test('shows a question and its first option together on a phone', async ({ page 
   await page.setViewportSize(PHONE);
   await openLesson(page, 'vector-clocks');
   await button(page, /^Question 1: /).click();
-  await expect(getByPart(quizPanel(page), 'rules')).toBeInViewport({ ratio: 1 });
+  await expect(getByPart(quizPanel(page), 'step')).toBeInViewport({ ratio: 1 });
   await expect(quizPanel(page).locator('[data-option]').first()).toBeInViewport({ ratio: 1 });
 });
 
 for (const slug of sample(lessonSlugs, 3)) {
   test(`lesson ${slug}: its questions can be finished on a phone, after a miss`, async ({ page }) => {
-    const { quiz }: { quiz: readonly Question[] } = await import(
-      new URL(`../lessons/${slug}/lesson.ts`, import.meta.url).href
-    );
+    const quiz = await loadQuiz(slug);
     await page.setViewportSize(PHONE);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openLesson(page, slug);
@@ -81,9 +83,11 @@ for (const slug of sample(lessonSlugs, 3)) {
       await goToNextStep(page, pointerDriver(page));
       await expect(steps).toBeInViewport();
     }
-    await expect(quizPanel(page)).toContainText(`You got 0 of ${quiz.length} questions right`);
-    await expect(getByPart(page, 'quiz-result').getByRole('link')).toHaveCount(quiz.length);
+    await expect(getByPart(page, 'next-step')).toHaveText(`Retry the ${quiz.length} I missed`);
+    await expect(getByPart(page, 'to-reread').getByRole('link')).toHaveCount(
+      new Set(quiz.map(({ section }) => section)).size,
+    );
     await goToNextStep(page, pointerDriver(page));
-    await expect(getByPart(page, 'recap').getByRole('list').first()).toBeInViewport({ ratio: 0.99 });
+    await expect(page.getByRole('region', { name: /^Question 1 of \d, again/ })).toBeFocused();
   });
 }

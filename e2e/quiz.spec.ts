@@ -5,8 +5,9 @@ import { expect, test } from './support/fixtures';
 import { pointerDriver } from './support/input-driver';
 import { revealPuzzle, solveFirstLessonPuzzles } from './support/lesson-puzzles';
 import { listArticlePuzzleIds } from './support/lesson-slugs';
+import { goToSection } from './support/outline';
 import { answerCorrectly, answerIncorrectly, goToNextStep, quizPanel } from './support/quiz';
-import { goToStep } from './support/steps';
+import { loadQuiz } from './support/responses';
 
 for (const size of [
   { width: 390, height: 664 },
@@ -16,12 +17,12 @@ for (const size of [
     await page.setViewportSize(size);
     await openLesson(page, 'neither');
     await expect(getByPart(page, 'quiz').locator('[data-part=panel]')).toHaveCount(0);
-    await goToStep(page, 'Quiz');
+    await goToSection(page, 'the-quiz');
     await expect(quizPanel(page).locator('[data-option]').last()).toBeInViewport({ ratio: 0.99 });
     await answerIncorrectly(page, pointerDriver(page));
     await answerCorrectly(page, pointerDriver(page));
     await goToNextStep(page, pointerDriver(page));
-    await expect(page.getByRole('region', { name: /^Question 2 of 3: / })).toBeFocused();
+    await expect(page.getByRole('region', { name: /^Question 2 of \d: / })).toBeFocused();
     await expect(quizPanel(page).locator('[data-option]').last()).toBeInViewport({ ratio: 0.99 });
   });
 }
@@ -51,7 +52,9 @@ test('the fix shows without the quiz, and prints with the questions and the take
   await expect(code).toHaveCount(2);
   await page.emulateMedia({ media: 'print' });
   await expect(code).toHaveCount(2);
-  await expect(getByPart(page, 'printed-questions').getByRole('heading')).toHaveCount(3);
+  await expect(getByPart(page, 'printed-questions').getByRole('heading')).toHaveCount(
+    (await loadQuiz('neither')).length,
+  );
   await expect(getByPart(page, 'recap').getByRole('listitem')).toHaveCount(3);
 });
 

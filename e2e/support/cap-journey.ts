@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import { readSolvedPuzzles } from './frame';
 import { click, drag, expectInView, expectText, type PortablePage, reveal } from './portable-page';
+import { findAttempts, loadQuiz } from './responses';
 
 const OPENING = '[data-part=opening]';
 const PLAYGROUND = '[data-part=sandbox]';
@@ -80,18 +81,31 @@ async function explainRequest(page: PortablePage): Promise<void> {
   await expectText(page, `${PLAYGROUND} [data-part=why-text]`);
 }
 
+/** A press on the track moves the slider to its middle, which is below the key. */
+async function findBreakingPoint(page: PortablePage, key: number): Promise<void> {
+  const slider = `${QUIZ} input[type=range]`;
+  await click(page, slider);
+  const readValue = async () => Number(await page.evaluate(`document.querySelector('${slider}').value`));
+  await page.evaluate(`document.querySelector('${slider}').focus()`);
+  while ((await readValue()) < key) await page.keyboard.press('ArrowRight');
+  await click(page, '[data-part=commit]');
+  await expectTone(page, QUIZ, 'success');
+}
+
 /** Reads on from the playground, and follows the large buttons to the result. */
 async function answerQuiz(page: PortablePage): Promise<void> {
   await reveal(page, `section:has(> ${PLAYGROUND}) + section > ${QUIZ}`);
-  await click(page, `${QUIZ} [data-option=error]`);
-  await expectTone(page, QUIZ, 'success');
-  await click(page, '[data-part=next-step]');
-  for (const [i, answer] of ['yes', 'no', 'no'].entries()) {
-    if (i > 0) await click(page, `${QUIZ} button`, 'Next case');
-    await click(page, `${QUIZ} [data-option=${answer}]`);
-    await expectTone(page, QUIZ, 'success');
+  for (const question of await loadQuiz('cap')) {
+    await expectText(page, `${QUIZ} [data-step=${question.id}] [data-part=panel]`);
+    if (question.kind === 'breaking-point') await findBreakingPoint(page, question.key);
+    else
+      for (const [i, { response }] of findAttempts(question, 0).entries()) {
+        if (i > 0) await click(page, `${QUIZ} button`, 'Next case');
+        await click(page, `${QUIZ} [data-option=${response}]`);
+        await expectTone(page, QUIZ, 'success');
+      }
+    await click(page, '[data-part=next-step]');
   }
-  await click(page, '[data-part=next-step]');
   await expectInView(page, '[data-part=quiz-result]');
   await reveal(page, 'a[rel=next]');
   await expectInView(page, '[data-part=lesson-end]', 'You have finished this lesson.');

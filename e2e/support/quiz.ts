@@ -1,7 +1,9 @@
 // Answers the questions of a lesson's quiz.
 import { expect, type Locator, type Page } from '@playwright/test';
+import type { Question } from '../../src/course/schema/quiz';
 import { button, getByPart } from './actions';
 import type { InputDriver } from './input-driver';
+import { findAttempts, loadQuiz } from './responses';
 
 export const quizPanel = (page: Page): Locator => getByPart(page, 'quiz').locator('[data-part=panel]');
 
@@ -34,18 +36,35 @@ export async function goToNextStep(page: Page, input: InputDriver): Promise<void
   await expect(page.locator('[data-part=quiz] > section:focus')).toHaveCount(1);
 }
 
-/** Answers the first lesson's questions, and ends at their result. */
+async function answerWithoutMiss(page: Page, input: InputDriver, question: Question): Promise<void> {
+  const panel = quizPanel(page);
+  if (question.kind === 'breaking-point') {
+    const slider = panel.getByRole('slider');
+    await input.pressKey(slider, 'Home');
+    while (Number(await slider.inputValue()) < question.key) await input.pressKey(slider, 'ArrowRight');
+    await input.press(getByPart(panel, 'commit'));
+    return expect(panel).toHaveAttribute('data-tone', 'success');
+  }
+  for (const [i, { response }] of findAttempts(question, 0).entries()) {
+    if (i > 0) await input.press(button(page, 'Next case'));
+    await answer(page, input, response, 'success');
+  }
+}
+
+/** Answers the first lesson's questions, with a miss of the first, retries that, and ends at their result. */
 export async function completeQuiz(page: Page, input: InputDriver): Promise<void> {
+  const [first, ...others] = await loadQuiz('neither');
   await answerIncorrectly(page, input);
   await answerCorrectly(page, input);
   await goToNextStep(page, input);
-  await answer(page, input, 'longer', 'failure');
-  await answer(page, input, 'unknown', 'success');
-  await goToNextStep(page, input);
-  for (const [i, id] of ['no', 'yes', 'no'].entries()) {
-    if (i > 0) await input.press(button(page, 'Next case'));
-    await answer(page, input, id, 'success');
+  for (const question of others) {
+    await answerWithoutMiss(page, input, question);
+    await goToNextStep(page, input);
   }
+  await expect(getByPart(page, 'next-step')).toHaveText('Retry the 1 I missed');
+  await expect(page.getByText('You have finished this lesson.')).toHaveCount(0);
   await goToNextStep(page, input);
-  await expect(quizPanel(page)).toContainText('You got 1 of 3 questions right');
+  await answerWithoutMiss(page, input, first as Question);
+  await goToNextStep(page, input);
+  await expect(quizPanel(page)).toContainText(`${others.length} right, 1 wrong`);
 }

@@ -14,6 +14,7 @@ import { feedback } from './frame';
 import type { InputDriver } from './input-driver';
 import { openingFrame, revealPuzzle, solveFirstLessonPuzzles } from './lesson-puzzles';
 import { completeQuiz } from './quiz';
+import { loadQuiz } from './responses';
 
 const expectLessonDone = (page: Page) =>
   expect(page.getByText('You have finished this lesson.')).toBeVisible();
@@ -37,7 +38,7 @@ export async function expectProgressRestored(page: Page): Promise<void> {
   await page.reload();
   await waitForPage(page);
   await expect(feedback(await revealPuzzle(page, 'pay-in-silence'))).toContainText('You win');
-  await expect(button(getByPart(page, 'quiz'), /\. (Right|Missed.*)$/)).toHaveCount(3);
+  await expect(button(getByPart(page, 'quiz'), /\. Right/)).toHaveCount((await loadQuiz('neither')).length);
   await expectLessonDone(page);
 }
 
