@@ -26,7 +26,7 @@ export function getsError({ name, home }: Customer) {
   const error = { type: 'sent', kind: 'rejection', from: home } as const;
   return keyMoment(
     { after: error },
-    `${home} has too few replies, so it sends ${name} an error.`,
+    `Replica ${home} has too few replies, so it sends ${name} an error.`,
     run.has(error),
   );
 }
@@ -43,7 +43,7 @@ export const declines = keyMoment(
  */
 export const explainSilence = ({ name, node, home }: Customer, ending: string) => [
   say(
-    `${home} was down when ${name}’s request arrived${ending}`,
+    `Replica ${home} was down when ${name}’s request arrived${ending}`,
     run.has({ type: 'dropped', from: node, reason: 'receiver down' }),
   ),
   say(`${name}’s request was lost on its way to ${home}${ending}`, run.has({ type: 'dropped', from: node })),

@@ -21,7 +21,7 @@ export const lateOrders = { person: 'Sam', mood: 'annoyed', says: 'People are hu
 
 export const raisesFalseAlarm = keyMoment(
   { after: deadVerdict },
-  '{falseAlarmServer} is alive, but its silence gets it declared dead.',
+  'Server {falseAlarmServer} is alive, but its silence gets it declared dead.',
   hasFalseAlarm,
 );
 export const stopsOrders = keyMoment(

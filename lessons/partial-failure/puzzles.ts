@@ -116,7 +116,7 @@ export default definePuzzles(
     outcomes: [
       {
         when: [run.counts('falseAlarms', 1)],
-        text: '{falseAlarmServer} was declared dead while alive',
+        text: 'Server {falseAlarmServer} was declared dead while alive',
         ...falseAlarm,
       },
       { when: [hasFalseAlarm], text: 'The monitor raised {falseAlarms} false alarms', ...falseAlarm },

@@ -156,8 +156,11 @@ export default defineSandbox({
     text: 'Only dead servers are declared dead',
     keptIf: not(hasFalseAlarm),
     failures: [
-      { ...say('{falseAlarmServer} was restarted while alive', restartsNeedlessly), reaction: lostWork },
-      say('{falseAlarmServer} was declared dead while alive'),
+      {
+        ...say('Server {falseAlarmServer} was restarted while alive', restartsNeedlessly),
+        reaction: lostWork,
+      },
+      say('Server {falseAlarmServer} was declared dead while alive'),
     ],
   },
   price: {

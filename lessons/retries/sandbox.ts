@@ -206,12 +206,12 @@ export default defineSandbox({
       arePhonesOff,
     ),
     say(
-      'Nothing was flooded, but no backoff helps while no call gets through. Drag your fault’s end left.',
+      'Nothing was flooded, but no backoff helps while no call gets through. Drag the end of the fault’s bar left.',
       not(isAllBack),
       isBlocked,
     ),
     say(
-      'Nothing was flooded, but backoff can’t repair a bad link. Drag your fault’s end left.',
+      'Nothing was flooded, but backoff can’t repair a bad link. Drag the end of the fault’s bar left.',
       not(isAllBack),
       not(isRepaired),
     ),

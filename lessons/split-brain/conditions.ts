@@ -56,6 +56,6 @@ export const saysYesAgain = keyMoment(
 export const lacksSecondCopy = (name: string, home: string) =>
   keyMoment(
     { after: { type: 'sent', kind: 'store', from: home, contains: name } },
-    `${home} acts as leader, but can’t say yes to ${name} on its own.`,
+    `Server ${home} acts as leader, but can’t say yes to ${name} on its own.`,
     leads(home),
   );

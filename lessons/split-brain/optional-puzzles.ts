@@ -69,7 +69,7 @@ export const optionalPuzzles = definePuzzles(
       {
         when: [isBookedOnce, run.hasFacts({ refusedServer: 'A' })],
         decidedBy: [{ type: 'delivered', kind: 'write', from: 'A' }],
-        text: 'Booked once: A came too late and was refused',
+        text: 'Booked once: server A came too late and was refused',
         status: 'ok',
         reaction: { person: 'Bob', mood: 'pleased', says: 'The table is mine.' },
       },

@@ -86,3 +86,12 @@ export function formatList(items: readonly string[], conjunction: 'and' | 'or' =
   if (items.length < 2) return items[0] ?? '';
   return `${items.slice(0, -1).join(', ')} ${conjunction} ${items.at(-1)}`;
 }
+
+/**
+ * Formats "Server A" or "Servers A and B", because a bare "A" at the start of a sentence reads as the article.
+ * Names that aren't letters, such as "Dublin", get no noun.
+ */
+export function formatNamed(noun: string, ...names: readonly string[]): string {
+  const list = formatList(names);
+  return /^[A-Z]$/.test(names[0] ?? '') ? `${noun}${names.length > 1 ? 's' : ''} ${list}` : list;
+}

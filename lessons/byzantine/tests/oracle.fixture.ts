@@ -21,9 +21,9 @@ const oracle: SceneOracle = (run) => {
   ).size;
   const isMasked = Boolean(hasFourthServer) && result.status === 'ok';
   const reasons: Reasons = {
-    'A gave them different orders, and each obeyed the one that it got.':
+    'Server A gave them different orders, and each obeyed the one that it got.':
       hasEffect('lies to', 'A') && !hasFourthServer && getDecision('B') !== getDecision('C'),
-    'A was down, and silence counts as “don’t pay”.': hasCrashed('A'),
+    'Server A was down, and silence counts as “don’t pay”.': hasCrashed('A'),
     '* didn’t hear from * in time.': (name) => Boolean(signed) && getDecision(name) !== undefined,
     '* didn’t hear from * in time, and silence counts as “don’t pay”.': (name) => getDecision(name) === false,
     '* didn’t hear from * in time, and decided without it.': (name) => getDecision(name) !== undefined,

@@ -36,28 +36,29 @@ const oracle: SceneOracle = (run) => {
   const hasPaidAgain = (replica: string) => paid > 100 && hasDecided(replica, true, 100);
   const reasons: Reasons = {
     ...getClientLinkReasons(run),
-    '*’s copy still said $100.': hasPaidAgain,
-    '* lost its disk, so its copy said $100 again.': (replica) =>
+    'Replica *’s copy still said $100.': hasPaidAgain,
+    'Replica * lost its disk, so its copy said $100 again.': (replica) =>
       hasLostDisk(replica) && hasPaidAgain(replica),
-    '*’s copy already said $40.': (replica) => hasDecided(replica, false, 40),
+    'Replica *’s copy already said $40.': (replica) => hasDecided(replica, false, 40),
     'Replica * checked the balance with a majority.': (replica) =>
       params.policy !== 'available' && hasDecided(replica, false),
-    '* didn’t get 2 of 3 approvals in time.': params.policy === 'paxos' && hasError('unavailable'),
-    '* didn’t get 3 of 3 approvals in time.': params.policy === 'unanimous' && hasError('unavailable'),
-    '* declines without knowing the balance.': (replica) => hasDecided(replica, false),
-    '* refuses every request.': hasError('closed'),
+    'Replica * didn’t get 2 of 3 approvals in time.': params.policy === 'paxos' && hasError('unavailable'),
+    'Replica * didn’t get 3 of 3 approvals in time.':
+      params.policy === 'unanimous' && hasError('unavailable'),
+    'Replica * declines without knowing the balance.': (replica) => hasDecided(replica, false),
+    'Replica * refuses every request.': hasError('closed'),
     'Both were approved, but no customer can tell yet: no cash reached *.': (client) =>
       lacksAnswer(client) && (hasLostDisk() || (hasDecided('A', true) && hasDecided('B', true))),
     'Even a majority needs its leader: A is cut off, and this bank has no failover.':
       params.policy === 'majority' && run.isCut('A', 'B') && run.isCut('A', 'C'),
-    'A didn’t hear from a majority in time.': hasError('unavailable'),
+    'Replica A didn’t hear from a majority in time.': hasError('unavailable'),
     'Every withdrawal goes through A, which was down.': hasCrashed('A'),
     'Only the leader can decide, and (B|C) got no reply from A in time.': hasError(
       'the leader does not answer',
     ),
-    '* approved, but no answer reached * in time.': (replica, client) =>
+    'Replica * approved, but no answer reached * in time.': (replica, client) =>
       hasDecided(replica, true) && lacksAnswer(client),
-    '* declined, but no answer reached * in time.': (replica, client) =>
+    'Replica * declined, but no answer reached * in time.': (replica, client) =>
       hasDecided(replica, false) && lacksAnswer(client),
     '* can only ask *, which was down. CAP asks only working replicas to answer.': (client, replica) =>
       lacksAnswer(client) && hasCrashed(replica),

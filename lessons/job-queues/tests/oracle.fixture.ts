@@ -21,14 +21,14 @@ const oracle: SceneOracle = (run) => {
     'A disk was wiped. The queue and the printer need disks that survive.': hasLostDisk(),
     'The network duplicated a message of one delivery.': hasCommand('duplicate'),
     'The timeout ran out before a worker had started the job.': hasExpired,
-    '* still had the job, but no heartbeat reached the queue in time.': (worker) =>
+    'Worker * still had the job, but no heartbeat reached the queue in time.': (worker) =>
       hasEffect('started', worker) && hasExpired && params.hasHeartbeats === true,
-    '* still had the job when the visibility timeout ran out.': (worker) =>
+    'Worker * still had the job when the visibility timeout ran out.': (worker) =>
       hasEffect('started', worker) && hasExpired,
-    '* crashed, and the job stayed hidden until the timeout ran out.': (worker) =>
+    'Worker * crashed, and the job stayed hidden until the timeout ran out.': (worker) =>
       hasCrashed(worker) && hasExpired,
-    '* got no reply in time, so it left the job in the queue.': (worker) => hasEnded(worker, 'failed'),
-    '* had finished, but its “delete” didn’t reach the queue in time.': (worker) =>
+    'Worker * got no reply in time, so it left the job in the queue.': (worker) => hasEnded(worker, 'failed'),
+    'Worker * had finished, but its “delete” didn’t reach the queue in time.': (worker) =>
       hasEnded(worker, 'done') && hasExpired,
     'The worker looked for the order before it was committed.': ['A', 'B'].some((worker) =>
       hasEnded(worker, 'no order'),

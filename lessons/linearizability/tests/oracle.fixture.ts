@@ -13,10 +13,10 @@ const oracle: SceneOracle = (run) => {
   const [, value] = /^\w+ read (\d)\b/.exec(run.result.text) ?? [];
   const reasons: Reasons = {
     ...getRegisterReasons(run),
-    '(A|B) answered from its own copy, which didn’t have the write.': staleCount > 0 || !hasOneWrite,
+    'Server (A|B) answered from its own copy, which didn’t have the write.': staleCount > 0 || !hasOneWrite,
     'No write had ended when the read began, so the old value is allowed.': staleCount === 0,
-    '* already had the write.': (replica) => staleCount === 0 && hasEffect('register', replica),
-    'B asked A, and * waited *.': (client, wait) =>
+    'Server * already had the write.': (replica) => staleCount === 0 && hasEffect('register', replica),
+    'Server B asked A, and * waited *.': (client, wait) =>
       params.policy === 'leader' &&
       calls.some((call) => call.node === getId(client) && isAbout(wait, 1000 * Number(call.waitMs))),
   };

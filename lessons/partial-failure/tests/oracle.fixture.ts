@@ -25,11 +25,14 @@ const oracle: SceneOracle = (run) => {
   );
   const missed = params.limit === 1 ? 'an answer' : `${params.limit} answers in a row`;
   const causes: Reasons = {
-    '* (was|were) paused': (names) => splitList(names).every((name) => hasCommand('pause', name)),
-    '* (was|were) cut off': (names) => splitList(names).every((name) => hasCommand('cut', name)),
-    '* had only just restarted': (names) => splitList(names).every(hasCrashed),
-    '* answered too late': (names) => splitList(names).every((name) => hasCommand('rule', name)),
-    '* lost messages': (names) =>
+    '(Server|server)(s|) * (was|were) paused': (names) =>
+      splitList(names).every((name) => hasCommand('pause', name)),
+    '(Server|server)(s|) * (was|were) cut off': (names) =>
+      splitList(names).every((name) => hasCommand('cut', name)),
+    '(Server|server)(s|) * had only just restarted': (names) => splitList(names).every(hasCrashed),
+    '(Server|server)(s|) * answered too late': (names) =>
+      splitList(names).every((name) => hasCommand('rule', name)),
+    '(Server|server)(s|) * lost messages': (names) =>
       splitList(names).every((name) => hasCommand('rule', name) || run.isLossy(name)),
   };
   const reasons: Reasons = {
@@ -42,7 +45,7 @@ const oracle: SceneOracle = (run) => {
       limit === missed && [...down].some((server) => !dead.has(server)),
     'No server missed *.': (limit) => limit === missed && !hasEffect('verdicts'),
     'No other server missed *.': (limit) => limit === missed && falseAlarms.length === 0,
-    '* crashed and restarted, and the monitor never reported it.': (names) =>
+    'Server(s|) * crashed and restarted, and the monitor never reported it.': (names) =>
       splitList(names).every(hasCrashed),
   };
   return [

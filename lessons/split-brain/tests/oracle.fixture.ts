@@ -31,24 +31,29 @@ const checkReplicas: SceneOracle = (run) => {
     '*’s answer didn’t come in time': hasLed,
     '(A|B|C) got no leader’s answer in time': isIncomplete,
   };
-  const isCause = (clause: string) => !checkReason(clause, [causes]) || isTrueFault(run, clause);
+  const isCause = (text: string) => {
+    const clause = text.replace(/^Server /, '');
+    return !checkReason(clause, [causes]) || isTrueFault(run, clause);
+  };
   const reasons: Reasons = {
     '*. Leader *’s copy still says “free”.': (cause, server) =>
       isCause(cause) &&
       hasLed(server) &&
       !view.nodes.some(({ id, durable }) => id === server && durable.table),
-    '* each acted as leader, with a copy that said “free”.': (servers) => splitList(servers).every(hasLed),
+    'Server(s|) * each acted as leader, with a copy that said “free”.': (servers) =>
+      splitList(servers).every(hasLed),
     'A server lost its disk, and its copy of the table with it.': hasLostDisk(),
     'It was already taken when *’s request reached the leader.': (guest) =>
       getEffects('table').some(({ value }) => value !== guest) && !told.includes(getId(guest)),
     '* can only ask *, which was down.': (guest, server) => lacksAnswer(guest) && hasCrashed(server),
-    '(A|B|C) couldn’t get *’s booking stored by a majority.': (guest) => needsCopies && lacksAnswer(guest),
+    'Server (A|B|C) couldn’t get *’s booking stored by a majority.': (guest) =>
+      needsCopies && lacksAnswer(guest),
     '* can only ask (A|B|C), and *.': (guest, fault) => lacksAnswer(guest) && isTrueFault(run, fault),
     '* crashed before getting an answer.': (guests) => splitList(guests).every(hasCrashed),
-    '(A|B|C) wasn’t the leader, and no leader’s answer came through in time.': isIncomplete,
+    'Server (A|B|C) wasn’t the leader, and no leader’s answer came through in time.': isIncomplete,
     '*, and *.': (...clauses) => told.length === 0 && clauses.every(isCause),
-    '(A|B|C) reached too few servers.': params.writeQuorum === 3 && isIncomplete,
-    '* had no majority to take over.': (server) => run.hasEffect('lacked votes', server),
+    'Server (A|B|C) reached too few servers.': params.writeQuorum === 3 && isIncomplete,
+    'Server * had no majority to take over.': (server) => run.hasEffect('lacked votes', server),
     'Neither guest’s server reached a majority in time.':
       told.length === 0 &&
       ['A', 'B'].every((id) => (needsCopies && hasLed(id)) || run.hasEffect('lacked votes', id)),
@@ -57,7 +62,7 @@ const checkReplicas: SceneOracle = (run) => {
       !hasCrashed() &&
       view.ledger.dropped === 0 &&
       isTrueFault(run, `the link A–${server} was slow`),
-    '(A|B|C)’s answer didn’t come in time.': isIncomplete,
+    'Server (A|B|C)’s answer didn’t come in time.': isIncomplete,
   };
   return [
     reasons,

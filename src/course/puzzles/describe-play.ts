@@ -4,7 +4,7 @@ import type { SceneEvent, Token } from '#/engine/contracts/scene';
 import { formatNode, getLabels } from '#/engine/presentation/labels';
 import { getScene } from '#/engine/presentation/scenes';
 import { canonicalJson, type Entry, type EntryOf, extractOperations, type View } from '#/engine/sim';
-import { capitalize, formatOrdinal } from '#/engine/text';
+import { capitalize, formatNamed, formatOrdinal } from '#/engine/text';
 import { matchesFilter } from './judge';
 import type { NetworkMove, WaitingMessage } from './manual-network';
 import type { Play } from './play';
@@ -73,7 +73,8 @@ export function describeEvents(play: Play, lastEvent = play.view.index): readonl
     const before = play.views[i] as View;
     return [
       trigger && scene.describeEvent?.({ trigger, entries, before, after, getName }),
-      crash && `${getName(crash.node as string)} ${crash.disk === 'lost' ? 'loses its disk' : 'crashes'}.`,
+      crash &&
+        `${formatNamed('Server', getName(crash.node as string))} ${crash.disk === 'lost' ? 'loses its disk' : 'crashes'}.`,
     ];
   });
   return [...new Set(sentences.flatMap((sentence) => sentence || []))];

@@ -32,10 +32,11 @@ export function findStoreErrors(run: ShownRun): ReturnType<SceneOracle> {
   const reasons: Reasons = {
     'Both timestamps came from one clock: the timestamp server’s.': params.timestamps === 'oracle',
     'Both timestamps came from one clock: *’s.': (name) => getEffects('stamp', name).length > 1,
-    '*’s clock went back between the writes.': (name) => hasCommand('clock', name) && skewUs > 0,
-    '* hadn’t heard of the first timestamp, so it used its own clock.': (name) =>
+    '(Replica|Server) *’s clock went back between the writes.': (name) =>
+      hasCommand('clock', name) && skewUs > 0,
+    '(Replica|Server) * hadn’t heard of the first timestamp, so it used its own clock.': (name) =>
       params.timestamps === 'hybrid' && hasEffect('stamp', name) && skewUs >= gapUs,
-    '* had heard of a later timestamp, and counted on from it.': (name) =>
+    '(Replica|Server) * had heard of a later timestamp, and counted on from it.': (name) =>
       params.timestamps === 'hybrid' && hasEffect('stamp', name),
     'The two clocks agreed.': skewUs === 0,
     'The newer write got its timestamp from the clock that was ahead.': skewUs < 0,
@@ -57,16 +58,17 @@ export function findStoreErrors(run: ShownRun): ReturnType<SceneOracle> {
       lacksAnswer() && isTrueFault(run, fault),
     'The write was based on an old version.': getEffects('reject').length > 0,
     'A server lost its disk.': hasLostDisk(),
-    '* discarded it for its older timestamp, and no “done” came back.': (server) =>
+    '(Replica|Server) * discarded it for its older timestamp, and no “done” came back.': (server) =>
       lacksAnswer() && run.hasEffect('stamp', server),
     'No “done” came back in time.': lacksAnswer(),
-    '(A|B) can’t save without a timestamp, and it got none.': params.timestamps === 'oracle' && lacksAnswer(),
+    '(Replica|Server) (A|B) can’t save without a timestamp, and it got none.':
+      params.timestamps === 'oracle' && lacksAnswer(),
     'The write never reached a running server.': history.some(
       (item) =>
         item.type === 'invoked' &&
         getEffects<{ call: string }>('stamp').every(({ value }) => value.call !== item.op),
     ),
-    '* crashed before it stored the write.': hasCrashed,
+    '(Replica|Server) * crashed before it stored the write.': hasCrashed,
     '* crashed, so a request was left unfinished.': (name) => hasCrashed(name) && isIncomplete,
   };
   return [

@@ -96,21 +96,21 @@ export function getRegisterReasons(run: ShownRun): Reasons {
   const reads = getCalls(run.history).filter(({ f, result }) => f === 'read' && result !== null);
   return {
     ...getClientLinkReasons(run),
-    '* lost its disk, and all that it had stored.': run.hasLostDisk,
-    '* is down, so it can’t sync.': run.isDown,
-    '* is paused, so it can’t sync.': run.isPaused,
-    '* can’t reach *.': run.isCut,
-    '* crashed, and didn’t confirm the change to *.': (phone) => hasCrashed(phone) && isIncomplete,
+    '(Server |)* lost its disk, and all that it had stored.': run.hasLostDisk,
+    '(Server |)* is down, so it can’t sync.': run.isDown,
+    '(Server |)* is paused, so it can’t sync.': run.isPaused,
+    '(Server |)* can’t reach *.': run.isCut,
+    '(Server |)* crashed, and didn’t confirm the change to *.': (phone) => hasCrashed(phone) && isIncomplete,
     '* crashed, and got no answer.': (clients) => splitList(clients).every(hasCrashed),
-    '* stored the write, but was down while * waited for the answer.': (replica, client) =>
+    '(Server |)* stored the write, but was down while * waited for the answer.': (replica, client) =>
       lacksAnswer(client) &&
       hasCrashed(replica) &&
       run.getEffects('register').some(({ node }) => node === run.getId(replica)),
     '* can only ask *, which was down.': (client, replica) => lacksAnswer(client) && hasCrashed(replica),
-    'B must ask A, and got no reply in time.': hasError('the leader does not answer'),
-    '* didn’t hear from enough replicas in time.': hasError('unavailable'),
+    'Server B must ask A, and got no reply in time.': hasError('the leader does not answer'),
+    '(Server |)* didn’t hear from enough replicas in time.': hasError('unavailable'),
     'No answer from * reached *( in time|).': (_replica, client) => lacksAnswer(client),
-    '* lacks a quorum: it has no reply from *.': lacksAnswer(),
+    '(Server |)* lacks a quorum: it has no reply from *.': lacksAnswer(),
     'One read returned the new value, and a later read the old value.': reads.some((first) =>
       reads.some(({ start, result }) => start > first.end && result !== first.result),
     ),

@@ -75,7 +75,7 @@ it('accepts an alarm that follows a crash within the same microsecond', async ()
   const loss: Command = { verb: 'rule', links: getLinks('monitor', 'A'), rules: { loss: 1 } };
   const { said } = await play('partial-failure', loss, { limit: 1 }, 375_000);
   expect(said).toMatchInlineSnapshot(
-    `"degraded: 3 servers were declared dead. 2 of them were alive. B was paused and C was cut off, which looks like a crash."`,
+    `"degraded: 3 servers were declared dead. 2 of them were alive. Server B was paused and server C was cut off, which looks like a crash."`,
   );
 });
 

@@ -237,12 +237,14 @@ function describeEvent({ trigger, entries }: SceneEvent): string | null {
     if (node === 'broker') return 'The broker replaces the slow consumer.';
     const sent = entries.find((entry) => entry.type === 'sent');
     const request = sent && asMessage<GroupMessages>(sent);
-    return request?.kind === 'write' ? `${node} sends payment #${request.body.refund.offset}.` : null;
+    return request?.kind === 'write'
+      ? `Consumer ${node} sends payment #${request.body.refund.offset}.`
+      : null;
   }
   if (trigger.type !== 'delivered') return null;
   const { kind, body } = asMessage<GroupMessages>(trigger);
-  if (kind === 'batch') return `${node} gets the log.`;
-  if (kind === 'offset') return `${node} reads stored offset ${body.offset}.`;
+  if (kind === 'batch') return `Consumer ${node} gets the log.`;
+  if (kind === 'offset') return `Consumer ${node} reads stored offset ${body.offset}.`;
   if (kind === 'rejected')
     return `The ${trigger.from} rejects ${node}’s ${trigger.from === 'broker' ? 'commit' : 'payment'}.`;
   const hasPaid = entries.some((entry) => entry.type === 'persisted' && entry.key === 'payments');

@@ -216,13 +216,13 @@ function describeDatabase({ trigger, entries }: SceneEvent): string | null {
   const rejection = entries.find((entry) => entry.type === 'sent' && entry.kind === 'rejected');
   if (rejection?.type === 'sent')
     return (rejection.body as FailoverMessages['rejected']).epoch > body.epoch
-      ? `${to} refuses the copy: ${from} is no longer the primary.`
-      : `${to} refuses the copy: it lacks earlier orders.`;
+      ? `Database ${to} refuses the copy: ${from} is no longer the primary.`
+      : `Database ${to} refuses the copy: it lacks earlier orders.`;
   const write = entries.find((entry) => entry.type === 'persisted' && entry.key === 'log');
-  if (write?.type !== 'persisted') return `${to} already has ${formatOrders(body.entries)}.`;
+  if (write?.type !== 'persisted') return `Database ${to} already has ${formatOrders(body.entries)}.`;
   return write.append
-    ? `${to} stores ${formatOrders(body.entries)}.`
-    : `${to} replaces its log with ${from}’s.`;
+    ? `Database ${to} stores ${formatOrders(body.entries)}.`
+    : `Database ${to} replaces its log with ${from}’s.`;
 }
 
 export const failoverScene: Scene = {

@@ -153,7 +153,7 @@ export const failoverSpec = defineSpec({
       if (facts.isFailoverBlocked) return 'A failover needs an answer from both replicas.';
       if (facts.isShopAlone) return 'The shop can’t reach a running database.';
       if (facts.waitingPrimary)
-        return `${facts.waitingPrimary} waits for ${formatCount(replicasToWaitFor, 'replica')}, and can reach too few.`;
+        return `Database ${facts.waitingPrimary} waits for ${formatCount(replicasToWaitFor, 'replica')}, and can reach too few.`;
       return facts.primaryFault && `The shop keeps trying, but ${facts.primaryFault}.`;
     }
     if (!promoted || facts.confirmed === 0) return null;

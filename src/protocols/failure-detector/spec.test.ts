@@ -38,13 +38,13 @@ await testSpecCases({ ...heartbeats, runLength: 'fixed' }, [
     'finds only the crash with a high limit',
     { limit: 10 },
     [],
-    'ok: Right: A was declared dead after 4.9 s of silence.',
+    'ok: Right: server A was declared dead after 4.9 s of silence.',
   ],
   [
     'keeps a verdict right after the server restarts',
     { ...onlyCrash, down: 4 },
     [],
-    'ok: Right: A was declared dead after 1.9 s',
+    'ok: Right: server A was declared dead after 1.9 s',
   ],
   [
     'keeps a verdict wrong after the server crashes',
@@ -53,7 +53,7 @@ await testSpecCases({ ...heartbeats, runLength: 'fixed' }, [
       [1000, 'partition', 'B'],
       [6000, 'crash', 'B'],
     ],
-    'degraded: B was declared dead while it was alive.',
+    'degraded: Server B was declared dead while it was alive.',
   ],
   [
     'keeps false alarms that the monitor’s disk lost',
@@ -86,7 +86,7 @@ await testSpecCases({ ...heartbeats, runLength: 'fixed' }, [
       [4000, 'crash', 'monitor'],
       [4000, { verb: 'restart', node: 'monitor' }],
     ],
-    'ok: Right: A was declared dead after 1.9 s',
+    'ok: Right: server A was declared dead after 1.9 s',
   ],
 ]);
 
@@ -97,11 +97,11 @@ const slowLink = apply(0, {
 });
 
 it.each([
-  ['B was paused and C was cut off, which looks like a crash.', {}, []],
-  ['B answered too late, which looks like a crash.', noFaults, [slowLink]],
+  ['Server B was paused and server C was cut off, which looks like a crash.', {}, []],
+  ['Server B answered too late, which looks like a crash.', noFaults, [slowLink]],
   ['The monitor missed an answer, and can’t see why.', { lost: 60, down: 0, limit: 1 }, []],
   ['No other server missed 10 answers in a row.', { limit: 10 }, []],
-  ['A crashed and restarted, and the monitor never reported it.', { ...noFaults, down: 1 }, []],
+  ['Server A crashed and restarted, and the monitor never reported it.', { ...noFaults, down: 1 }, []],
 ] as const)('explains: %s', async (why, knobs, faults) => {
   expect((await runWithFaults(heartbeats, knobs, faults)).why).toBe(why);
 });

@@ -10,21 +10,23 @@ import {
   type Violation,
 } from '#/engine/contracts/spec';
 import type { Effect, FaultPeriod } from '#/engine/sim';
-import { formatCount, formatDuration, formatList } from '#/engine/text';
+import { capitalize, formatCount, formatDuration, formatList, formatNamed } from '#/engine/text';
 import type { DetectorParams, Order, PeerVerdict } from './types';
 
 const MAX_REASON_LENGTH = 80;
 
+const formatServers = (names: readonly string[]): string => formatNamed('server', ...names);
+
 const formatSubject = (names: readonly string[]): string =>
-  `${formatList(names)} ${names.length === 1 ? 'was' : 'were'}`;
+  `${formatServers(names)} ${names.length === 1 ? 'was' : 'were'}`;
 
 /** Says what silenced some servers, by the kind of fault. */
 const SILENCE_CAUSES: Readonly<Record<FaultPeriod['kind'], (names: readonly string[]) => string>> = {
-  crash: (names) => `${formatList(names)} had only just restarted`,
+  crash: (names) => `${formatServers(names)} had only just restarted`,
   pause: (names) => `${formatSubject(names)} paused`,
   cut: (names) => `${formatSubject(names)} cut off`,
-  delay: (names) => `${formatList(names)} answered too late`,
-  loss: (names) => `${formatList(names)} lost messages`,
+  delay: (names) => `${formatServers(names)} answered too late`,
+  loss: (names) => `${formatServers(names)} lost messages`,
 };
 
 const toViolation = (text: string | null, involved: readonly Subject[] = []): Violation | null =>
@@ -59,7 +61,7 @@ type AnswerFacts = ReturnType<typeof measureAnswers>;
 
 function describeTimeout({ monitor, silent, timedOut }: AnswerFacts): string | null {
   if (silent.length > 0)
-    return `${monitor} hears nothing. ${silent.length === 1 ? 'Is' : 'Are'} ${formatList(silent)} down?`;
+    return `Server ${monitor} hears nothing. ${silent.length === 1 ? 'Is' : 'Are'} ${formatList(silent)} down?`;
   return timedOut.length > 0
     ? `${formatList(timedOut)} answered after ${monitor} had stopped waiting.`
     : null;
@@ -83,14 +85,15 @@ export const answerSpec = defineSpec({
         // The monitor is the client here, so an answer that it misses while it is down is no failure.
         if (!hasAsked || pending.length === 0 || isMonitorDown)
           return toViolation(describeTimeout(facts), timeouts);
-        return toViolation(`${monitor} asked ${formatList(pending)}, but got no answer.`);
+        return toViolation(`Server ${monitor} asked ${formatList(pending)}, but got no answer.`);
       },
     },
   },
   describeProgress(facts) {
     const { monitor, hasAsked, pending } = facts;
     if (!hasAsked) return 'Nothing has been asked yet.';
-    if (pending.length > 0) return `${monitor} has asked ${formatList(pending)}, and has no answer yet.`;
+    if (pending.length > 0)
+      return `Server ${monitor} has asked ${formatList(pending)}, and has no answer yet.`;
     return describeTimeout(facts) ?? describeAnswers(facts);
   },
   describeSuccess: describeAnswers,
@@ -209,10 +212,12 @@ type VerdictFacts = ReturnType<typeof measureVerdicts>;
 
 function describeFalseAlarms({ declared, servers, dead, falseAlarms, names }: VerdictFacts): string | null {
   if (falseAlarms === 0) return null;
-  const subject = `${formatSubject(names)} declared dead`;
-  if (declared > servers) return `${subject} ${declared} times: ${formatCount(falseAlarms, 'false alarm')}.`;
+  const subject = `${capitalize(formatSubject(names))} declared dead`;
+  // With their names, several servers wouldn't fit.
+  const counted = servers === 1 ? subject : `${servers} servers were declared dead`;
+  if (declared > servers) return `${counted} ${declared} times: ${formatCount(falseAlarms, 'false alarm')}.`;
   if (dead === 0) return `${subject} while ${servers === 1 ? 'it was' : 'they were'} alive.`;
-  return `${servers} servers were declared dead. ${formatCount(falseAlarms, 'of them was', 'of them were')} alive.`;
+  return `${counted}. ${formatCount(falseAlarms, 'of them was', 'of them were')} alive.`;
 }
 
 const describeUnnoticedCrashes = ({ unnoticed }: VerdictFacts): string | null =>
@@ -221,14 +226,14 @@ const describeUnnoticedCrashes = ({ unnoticed }: VerdictFacts): string | null =>
 function describeCorrectVerdicts({ declared, names, detectionSeconds }: VerdictFacts): string {
   if (declared === 0) return 'No server has been declared dead.';
   return declared === 1
-    ? `Right: ${names[0]} was declared dead after ${detectionSeconds} s of silence.`
-    : `Right: ${formatSubject(names)} declared dead, and had crashed.`;
+    ? `Right: ${formatSubject(names)} declared dead after ${detectionSeconds} s of silence.`
+    : `Right: ${formatSubject(names)} down, and declared dead.`;
 }
 
 function explainVerdicts(facts: VerdictFacts, property: string | null): string | null {
   const { causes, limit, unnoticed, declared, isMonitorRunning, hasMonitorCrashed, gap } = facts;
   const missed = limit === 1 ? 'an answer' : `${limit} answers in a row`;
-  const reason = `${causes.join(' and ')}, which looks like a crash.`;
+  const reason = `${capitalize(causes.join(' and '))}, which looks like a crash.`;
   if (causes.length > 0)
     return reason.length <= MAX_REASON_LENGTH && !causes.includes(null)
       ? reason
@@ -272,6 +277,6 @@ export const verdictSpec = defineSpec({
   explain: explainVerdicts,
   findCaveat: ({ briefCrashes }) =>
     briefCrashes.length > 0
-      ? `${formatList(briefCrashes)} crashed and restarted, and the monitor never reported it.`
+      ? `${formatNamed('Server', ...briefCrashes)} crashed and restarted, and the monitor never reported it.`
       : null,
 });

@@ -42,7 +42,7 @@ describe('a lying lieutenant', () => {
       'B pays, as A said.',
     );
     expect(getResultText({ ...lyingLieutenantKnobs, 'tie-break': 'don’t pay' })).toBe(
-      'A said “pay”, but B doesn’t pay.',
+      'Server A said “pay”, but B doesn’t pay.',
     );
     expect(getResultText({ ...lyingLieutenantKnobs, 'fourth-server': true })).toBe('B and D pay, as A said.');
   });

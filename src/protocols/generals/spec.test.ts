@@ -26,13 +26,13 @@ it.each<[string, NonNullable<Variant['knobs']>, readonly TimedCommand[], string]
     'a commander that is down',
     four,
     crashAt(0, 'A'),
-    'degraded: A never gave an order, so B, C and D don’t pay.',
+    'degraded: Server A never gave an order, so B, C and D don’t pay.',
   ],
   [
     'a late commander',
     four,
     [...crashAt(0, 'A'), ...restartAt(70, 'A')],
-    'degraded: A said “pay”, but B, C and D',
+    'degraded: Server A said “pay”, but B, C and D',
   ],
   [
     'one of three servers crashed',

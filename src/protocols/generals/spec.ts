@@ -76,7 +76,7 @@ function measure(run: RunSnapshot) {
     ],
     deviation:
       order && deviators.length > 0
-        ? `A said ${formatOrder(order.value)}, but ${formatGroup(deviators.map(getName), !order.value)}.`
+        ? `Server A said ${formatOrder(order.value)}, but ${formatGroup(deviators.map(getName), !order.value)}.`
         : null,
   };
 }
@@ -89,13 +89,13 @@ function describeAgreement({
 }: ReturnType<typeof measure>) {
   if (isOrderUnheard) return `${group}. No order came from A in time.`;
   if (isCommanderHonest) return `${group}, as A said.`;
-  return decided.length > 1 ? `${group}. They agree, although A lied.` : `A lied, and ${group}.`;
+  return decided.length > 1 ? `${group}. They agree, although A lied.` : `Server A lied, and ${group}.`;
 }
 
 const findDeviation = ({ deviation, deviatingDecisions }: ReturnType<typeof measure>) =>
   deviation === null ? null : { text: deviation, involved: deviatingDecisions };
 
-const COMMANDER_DOWN = 'A was down, and silence counts as “don’t pay”.';
+const COMMANDER_DOWN = 'Server A was down, and silence counts as “don’t pay”.';
 
 function explain(facts: ReturnType<typeof measure>): string | null {
   const { silence, liarCount, crashed, undecided, isSigned, isCommanderHonest, servers, order } = facts;
@@ -104,7 +104,7 @@ function explain(facts: ReturnType<typeof measure>): string | null {
   if (facts.isOrderUnheard && facts.isOrderDisrupted && crashed.includes('A')) return COMMANDER_DOWN;
   if (silence) {
     if (facts.groups.length > 1 && facts.areReportsIgnored && facts.missedOrders.length === 0)
-      return 'A gave them different orders, and each obeyed the one that it got.';
+      return 'Server A gave them different orders, and each obeyed the one that it got.';
     const fact = `${silence.listener} didn’t hear from ${silence.sender} in time`;
     if (facts.hasRefuser && (isWrong || undecided.length === 0))
       return isSigned ? `${fact}.` : `${fact}, and silence counts as “don’t pay”.`;
@@ -148,7 +148,7 @@ export const paymentSpec = defineSpec({
     'the order is given': {
       findViolation: ({ order, requests, groups: [group] }) =>
         order === undefined
-          ? { text: `A never gave an order${group ? `, so ${group}` : ''}.`, involved: requests }
+          ? { text: `Server A never gave an order${group ? `, so ${group}` : ''}.`, involved: requests }
           : null,
     },
     'a late order is followed': {
@@ -169,7 +169,7 @@ export const paymentSpec = defineSpec({
   describeProgress(facts) {
     const [group] = facts.groups;
     if (facts.order === undefined)
-      return group ? `A has given no order, so ${group}.` : 'Server A decides whether to pay.';
+      return group ? `Server A has given no order, so ${group}.` : 'Server A decides whether to pay.';
     if (facts.undecided.length > 0) return 'The servers wait for A’s order, and compare it.';
     return facts.deviation ?? describeAgreement(facts);
   },
@@ -177,7 +177,7 @@ export const paymentSpec = defineSpec({
     const { undecided, groups, isCommanderHonest } = facts;
     if (undecided.length === 0) return describeAgreement(facts);
     if (facts.isOrderUnheard) return `${groups[0]}. ${formatList(undecided)} never decided.`;
-    return `${isCommanderHonest ? describeAgreement(facts) : `A lied, and ${groups[0]}.`} ${formatList(undecided)} never decided.`;
+    return `${isCommanderHonest ? describeAgreement(facts) : `Server A lied, and ${groups[0]}.`} ${formatList(undecided)} never decided.`;
   },
   explain,
   findCaveat(facts) {

@@ -176,8 +176,8 @@ function describeEvent({ trigger, entries }: SceneEvent): string | null {
   const { node } = trigger;
   if (trigger.type === 'timer fired') {
     if (trigger.name === VISIBILITY_TIMER) return 'The queue’s timeout runs out.';
-    if (trigger.name === WORK_TIMER) return `${node} finishes its work.`;
-    return trigger.name === 'heartbeat' ? `${node} sends a heartbeat.` : null;
+    if (trigger.name === WORK_TIMER) return `Worker ${node} finishes its work.`;
+    return trigger.name === 'heartbeat' ? `Worker ${node} sends a heartbeat.` : null;
   }
   if (trigger.type !== 'delivered') return null;
   const hasWritten = entries.some(({ type }) => type === 'persisted');

@@ -46,19 +46,19 @@ const scenario = schema.parse(slowJob);
 const module = await loadProtocol(scenario.protocol);
 
 it.each([
-  ['A still had the job when the visibility timeout ran out.', { heartbeats: false }, []],
-  ['A still had the job, but no heartbeat reached the queue in time.', {}, [[1000, cutOff]]],
+  ['Worker A still had the job when the visibility timeout ran out.', { heartbeats: false }, []],
+  ['Worker A still had the job, but no heartbeat reached the queue in time.', {}, [[1000, cutOff]]],
   [
-    'A had finished, but its “delete” didn’t reach the queue in time.',
+    'Worker A had finished, but its “delete” didn’t reach the queue in time.',
     {},
     [[5800, drop(message('A', 'queue', 'delete'))]],
   ],
   [
-    'A got no reply in time, so it left the job in the queue.',
+    'Worker A got no reply in time, so it left the job in the queue.',
     {},
     [[5400, drop(message('printer', 'A', 'printed'))]],
   ],
-  ['A crashed, and the job stayed hidden until the timeout ran out.', {}, [[2000, crash('A')]]],
+  ['Worker A crashed, and the job stayed hidden until the timeout ran out.', {}, [[2000, crash('A')]]],
   [
     'The timeout ran out before a worker had started the job.',
     {},

@@ -36,12 +36,13 @@ function explainExpiry(run: RunSnapshot, delivery: number): string | null {
   const { worker, until, outcome } = attempt;
   if (until > expiry.at)
     return run.view.params.hasHeartbeats
-      ? `${worker} still had the job, but no heartbeat reached the queue in time.`
-      : `${worker} still had the job when the visibility timeout ran out.`;
-  if (outcome === 'crashed') return `${worker} crashed, and the job stayed hidden until the timeout ran out.`;
+      ? `Worker ${worker} still had the job, but no heartbeat reached the queue in time.`
+      : `Worker ${worker} still had the job when the visibility timeout ran out.`;
+  if (outcome === 'crashed')
+    return `Worker ${worker} crashed, and the job stayed hidden until the timeout ran out.`;
   return outcome === 'failed'
-    ? `${worker} got no reply in time, so it left the job in the queue.`
-    : `${worker} had finished, but its “delete” didn’t reach the queue in time.`;
+    ? `Worker ${worker} got no reply in time, so it left the job in the queue.`
+    : `Worker ${worker} had finished, but its “delete” didn’t reach the queue in time.`;
 }
 
 /** Whether heartbeats made the first delivery outlast its timeout. A restart of the queue can do that too. */

@@ -36,9 +36,9 @@ await testSpecCases(splitBrain, [
 ]);
 
 it.each([
-  ['A and B each acted as leader, with a copy that said “free”.', {}, []],
-  ['A couldn’t get Nora’s booking stored by a majority.', majority, []],
-  ['B wasn’t the leader, and no leader’s answer came through in time.', { takeover: 5 }, []],
+  ['Servers A and B each acted as leader, with a copy that said “free”.', {}, []],
+  ['Server A couldn’t get Nora’s booking stored by a majority.', majority, []],
+  ['Server B wasn’t the leader, and no leader’s answer came through in time.', { takeover: 5 }, []],
   ['Nora can only ask A, which was down.', {}, [crash('A', 1500)]],
   ['Neither guest’s server reached a majority in time.', majority, [crash('C', 500), restart('C', 5000)]],
   [

@@ -1,7 +1,7 @@
 /** The spec of the last table: it is booked once, and every guest is told whether they have it. */
 
 import { defineSpec, getEffects, isErased } from '#/engine/contracts/spec';
-import { formatList } from '#/engine/text';
+import { formatList, formatNamed } from '#/engine/text';
 import type { Booking } from './types';
 
 export const bookingSpec = defineSpec({
@@ -87,10 +87,9 @@ export const bookingSpec = defineSpec({
       harm: 'stuck',
       findViolation({ waiting, waitingServers }, isPermanent) {
         if (waiting.length === 0) return null;
-        const servers = formatList(waitingServers);
         const text = isPermanent
-          ? `${servers} will wait for ever, and serve no more guests.`
-          : `A guest still waits at ${servers}.`;
+          ? `${formatNamed('Server', ...waitingServers)} will wait for ever, and serve nobody else.`
+          : `A guest still waits at ${formatList(waitingServers)}.`;
         return { text, involved: waiting };
       },
     },

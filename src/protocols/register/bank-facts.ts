@@ -103,8 +103,8 @@ function explainSecondPayout(run: RunSnapshot, { replica, at, balance }: Decisio
     (write) => write.node === replica && write.at < at && isErased(earlierRun, write),
   );
   return hasForgotten
-    ? `${name} lost its disk, so its copy said $${balance} again.`
-    : `${name}’s copy still said $${balance}.`;
+    ? `Replica ${name} lost its disk, so its copy said $${balance} again.`
+    : `Replica ${name}’s copy still said $${balance}.`;
 }
 
 /** Explains a run in which no withdrawal was answered, because the leader was down or cut off from a majority. */
@@ -132,17 +132,17 @@ function explainFailure(run: RunSnapshot, request: RequestRecord, decision?: Dec
   const [home, leader] = [getHomeReplica(run, request.node), getRoleNodes(view, 'replica')[0]?.id];
   if (request.id === null || !home || !leader) return null;
   const reason = request.observation?.value;
-  if (reason === 'closed') return `${getName(home)} refuses every request.`;
+  if (reason === 'closed') return `Replica ${getName(home)} refuses every request.`;
   if (reason === 'unavailable' && usesBallots(view.params.policy))
-    return `${getName(home)} didn’t get ${formatQuorum(view.params.policy)} approvals in time.`;
-  if (reason === 'unavailable') return `${getName(leader)} didn’t hear from a majority in time.`;
+    return `Replica ${getName(home)} didn’t get ${formatQuorum(view.params.policy)} approvals in time.`;
+  if (reason === 'unavailable') return `Replica ${getName(leader)} didn’t hear from a majority in time.`;
   if (reason === 'the leader does not answer')
     // The timeout is long, so a crash in the middle of it may come after the request was lost.
     return wasDownDuring(run, leader, { ...request, endedAt: request.startedAt })
       ? `Every withdrawal goes through ${getName(leader)}, which was down.`
       : `Only the leader can decide, and ${getName(home)} got no reply from ${getName(leader)} in time.`;
   if (decision)
-    return `${getName(decision.replica)} ${decision.isApproved ? 'approved' : 'declined'}, but no answer reached ${client} in time.`;
+    return `Replica ${getName(decision.replica)} ${decision.isApproved ? 'approved' : 'declined'}, but no answer reached ${client} in time.`;
   return wasDownDuring(run, home, request)
     ? `${client} can only ask ${getName(home)}, which was down. CAP asks only working replicas to answer.`
     : explainClientLink(run, request);
@@ -177,8 +177,8 @@ export function explainWithdrawals(run: RunSnapshot, initial: number): string | 
   const refusal = decisions.findLast(({ request, isApproved }) => !isApproved && isAnswered(request));
   if (!refusal || run.outages.some(({ isDiskLost }) => isDiskLost)) return null;
   const name = run.getName(refusal.replica);
-  if (run.view.params.policy === 'declining') return `${name} declines without knowing the balance.`;
+  if (run.view.params.policy === 'declining') return `Replica ${name} declines without knowing the balance.`;
   return run.view.params.policy === 'majority' || usesBallots(run.view.params.policy)
     ? `Replica ${name} checked the balance with a majority.`
-    : `${name}’s copy already said $${refusal.balance}.`;
+    : `Replica ${name}’s copy already said $${refusal.balance}.`;
 }

@@ -2,6 +2,7 @@
 
 import { getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import type { RunSnapshot } from '#/engine/contracts/spec';
+import { formatNamed } from '#/engine/text';
 import { explainClientLink, getHomeReplica, wasDownDuring } from './bank-facts';
 import { type Cell, getLatestVersion } from './cell';
 import { formatStamp } from './describe';
@@ -16,10 +17,12 @@ export function explainDivergence(run: RunSnapshot, getName = run.getName): stri
   const replicas = getRoleNodes(view, 'replica');
   const stopped = replicas.find(({ status }) => status !== 'running');
   if (stopped)
-    return `${getName(stopped.id)} is ${stopped.status === 'paused' ? 'paused' : 'down'}, so it can’t sync.`;
+    return `${formatNamed('Server', getName(stopped.id))} is ${stopped.status === 'paused' ? 'paused' : 'down'}, so it can’t sync.`;
   const isReplica = (node: string) => replicas.some(({ id }) => id === node);
   const cut = view.links.find((link) => link.cut && isReplica(link.from) && isReplica(link.to));
-  return cut ? `${getName(cut.from)} can’t reach ${getName(cut.to)}.` : explainLostDisk(run);
+  return cut
+    ? `${formatNamed('Server', getName(cut.from))} can’t reach ${getName(cut.to)}.`
+    : explainLostDisk(run);
 }
 
 /** Names a cut that keeps a running phone's own plan from another running phone. Phones don't relay plans. */
@@ -35,7 +38,9 @@ export function explainBlockedUpdate(run: RunSnapshot, initial: string): string 
     if (!cut || !sender || !receiver || getPlans(from) === getPlans(to)) return false;
     return Object.keys(getNodeState<ReplicaState>(sender)?.unacked[to] ?? {}).length > 0;
   });
-  return blocked ? `${getName(blocked.from)} can’t reach ${getName(blocked.to)}.` : null;
+  return blocked
+    ? `${formatNamed('Server', getName(blocked.from))} can’t reach ${getName(blocked.to)}.`
+    : null;
 }
 
 /** Says what becomes of an update that hasn't arrived, although every phone is running and connected. */
@@ -58,7 +63,7 @@ export function explainUnanswered(run: RunSnapshot): string | null {
       (to ?? Infinity) > request.startedAt,
   );
   return replica && !wasCut && wasDownDuring(run, replica, request)
-    ? `${run.getName(replica)} crashed, and didn’t confirm the change to ${formatClients(run, [request])}.`
+    ? `${formatNamed('Server', run.getName(replica))} crashed, and didn’t confirm the change to ${formatClients(run, [request])}.`
     : explainClientLink(run, request);
 }
 

@@ -3,7 +3,7 @@
 import { getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import type { RunSnapshot } from '#/engine/contracts/spec';
 import type { Json, OperationRecord } from '#/engine/sim';
-import { formatDuration, formatList } from '#/engine/text';
+import { formatDuration, formatList, formatNamed } from '#/engine/text';
 import { explainClientLink, getHomeReplica, wasDownDuring } from './bank-facts';
 import { isEqual } from './cell';
 import { explainAbandoned, explainLostDisk, formatClients } from './spec-facts';
@@ -43,13 +43,14 @@ function explainFailure(run: RunSnapshot): string | null {
   const home = replicas.find(({ id }) => id === getHomeReplica(run, request.node));
   if (request.id === null || !home) return null;
   const [client, name] = [formatClients(run, [request]), run.getName(home.id)];
+  const server = formatNamed('Server', name);
   const reason = request.observation?.value;
   if (reason === 'the leader does not answer')
-    return `${name} must ask ${run.getName(replicas[0]?.id ?? '')}, and got no reply in time.`;
-  if (reason === 'unavailable') return `${name} didn’t hear from enough replicas in time.`;
+    return `${server} must ask ${run.getName(replicas[0]?.id ?? '')}, and got no reply in time.`;
+  if (reason === 'unavailable') return `${server} didn’t hear from enough replicas in time.`;
   if (wasDownDuring(run, home.id, request))
     return hasStoredWrite(run, home.id, request.id)
-      ? `${name} stored the write, but was down while ${client} waited for the answer.`
+      ? `${server} stored the write, but was down while ${client} waited for the answer.`
       : `${client} can only ask ${name}, which was down.`;
   const round = getNodeState<ReplicaState>(home)?.rounds[request.id];
   if (!round)
@@ -58,7 +59,7 @@ function explainFailure(run: RunSnapshot): string | null {
       `No answer from ${name} reached ${client}${request.endedAt === null ? '' : ' in time'}.`
     );
   const silent = replicas.filter(({ id }) => !round.responders.includes(id)).map(({ id }) => run.getName(id));
-  return `${name} lacks a quorum: it has no reply from ${formatList(silent, 'or')}.`;
+  return `${server} lacks a quorum: it has no reply from ${formatList(silent, 'or')}.`;
 }
 
 const returned = ({ observation }: OperationRecord, value: Json) =>
@@ -84,7 +85,7 @@ export function explainReads(facts: Reads, initial: Json): string | null {
   if (stale && isLocal)
     return (
       explainLostDisk(run, getHomeReplica(run, stale.node)) ??
-      `${getHomeName(run, stale)} answered from its own copy, which didn’t have the write.`
+      `${formatNamed('Server', getHomeName(run, stale))} answered from its own copy, which didn’t have the write.`
     );
   if (stale || lostWrite) return explainLostDisk(run);
   if (run.findInconsistency('linearizable')) return explainReversal(facts, initial);
@@ -94,14 +95,14 @@ export function explainReads(facts: Reads, initial: Json): string | null {
     return writes.some(({ value }) => isEqual(value, initial))
       ? null
       : 'No write had ended when the read began, so the old value is allowed.';
-  if (isLocal) return `${getHomeName(run, read)} already had the write.`;
+  if (isLocal) return `${formatNamed('Server', getHomeName(run, read))} already had the write.`;
   const [home, leader] = [
     getHomeName(run, read),
     run.getName(getRoleNodes(run.view, 'replica')[0]?.id ?? ''),
   ];
   const wait = formatDuration(Number(read.completedAt) - read.invokedAt);
   return policy === 'leader' && home !== leader
-    ? `${home} asked ${leader}, and ${formatClients(run, [read])} waited ${wait}.`
+    ? `${formatNamed('Server', home)} asked ${leader}, and ${formatClients(run, [read])} waited ${wait}.`
     : null;
 }
 

@@ -3,7 +3,7 @@
 import { getRoleNodes } from '#/engine/contracts/selectors';
 import type { RunSnapshot, Subject, Violation } from '#/engine/contracts/spec';
 import type { Json, RequestRecord } from '#/engine/sim';
-import { capitalize, formatList } from '#/engine/text';
+import { capitalize, formatList, formatNamed } from '#/engine/text';
 import { createCell } from './cell';
 import { getCells } from './stored-cells';
 import type { ReplicaRecord } from './types';
@@ -88,5 +88,7 @@ export function explainLostDisk({ outages, view, getName }: RunSnapshot, replica
   const wiped = getRoleNodes(view, 'replica').find(
     ({ id }) => id === (replica ?? id) && outages.some(({ node, isDiskLost }) => node === id && isDiskLost),
   );
-  return wiped ? `${getName(wiped.id)} lost its disk, and all that it had stored.` : null;
+  return wiped
+    ? `${formatNamed('Server', getName(wiped.id))} lost its disk, and all that it had stored.`
+    : null;
 }

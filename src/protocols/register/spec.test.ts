@@ -32,7 +32,7 @@ describe('account', async () => {
     ['ok: Alice got $60. Bob crashed before asking.', {}, fault('bob', 'crash', 0)],
     ['ok: Alice got $60. Bob heard “only $40 left”.', {}, wipe('bob', 0)],
     [
-      'violated: Paid out: $60 + $60 = $120 of $100. B lost its disk, so its copy said $100 again.',
+      'violated: Paid out: $60 + $60 = $120 of $100. Replica B lost its disk, so its copy said $100 again.',
       {},
       wipe('B', 100),
     ],
@@ -53,13 +53,13 @@ describe('account', async () => {
   });
 
   it.each([
-    ['B’s copy still said $100.', { cut: 2 }, []],
-    ['B’s copy already said $40.', {}, []],
-    ['B lost its disk, so its copy said $100 again.', {}, wipe('B', 100)],
+    ['Replica B’s copy still said $100.', { cut: 2 }, []],
+    ['Replica B’s copy already said $40.', {}, []],
+    ['Replica B lost its disk, so its copy said $100 again.', {}, wipe('B', 100)],
     ['Only the leader can decide, and B got no reply from A in time.', { ...majority, cut: 2 }, []],
     ['Replica A checked the balance with a majority.', majority, []],
-    ['A didn’t hear from a majority in time.', { ...majority, cut: 2 }, fault('C', 'crash', 0)],
-    ['A approved, but no answer reached Alice in time.', {}, cut('alice', 'A', 45)],
+    ['Replica A didn’t hear from a majority in time.', { ...majority, cut: 2 }, fault('C', 'crash', 0)],
+    ['Replica A approved, but no answer reached Alice in time.', {}, cut('alice', 'A', 45)],
     ['Bob crashed before asking.', {}, fault('bob', 'crash', 0)],
     ['The link B–Bob is cut, and Bob doesn’t retry.', {}, cut('bob', 'B', 0)],
   ])('explains: %s', (why, knobs, commands) => expect(judge(knobs, commands).why).toBe(why));
@@ -102,10 +102,10 @@ describe('register', async () => {
   ])('%s', (expected, knobs, commands) => expect(run(knobs, commands)).toContain(expected));
 
   it.each([
-    ['B answered from its own copy, which didn’t have the write.', {}, []],
-    ['B asked A, and Bob waited 200 ms.', { reads: 'leader' }, []],
+    ['Server B answered from its own copy, which didn’t have the write.', {}, []],
+    ['Server B asked A, and Bob waited 200 ms.', { reads: 'leader' }, []],
     ['No write had ended when the read began, so the old value is allowed.', { 'bob-start': 20 }, []],
-    ['B must ask A, and got no reply in time.', { reads: 'leader' }, cut('A', 'B', 0)],
+    ['Server B must ask A, and got no reply in time.', { reads: 'leader' }, cut('A', 'B', 0)],
     ['Bob can only ask B, which was down.', {}, fault('B', 'crash', 0)],
   ])('explains: %s', (why, knobs, commands) => expect(judge(knobs, commands).why).toBe(why));
 });

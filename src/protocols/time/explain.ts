@@ -20,6 +20,7 @@ export function explainOrder(
   olderCall: unknown,
   newerCall: unknown,
   isLost: boolean,
+  noun: string,
 ): string | null {
   const { timestamps, commitWaitUs } = getRunParams<StoreParams>(run.view);
   const [older, newer] = [findStamp(run, olderCall), findStamp(run, newerCall)];
@@ -29,19 +30,19 @@ export function explainOrder(
     return isLost ? null : 'Both timestamps came from one clock: the timestamp server’s.';
   if (older.node === newer.node)
     return isLost
-      ? `${name}’s clock went back between the writes.`
+      ? `${noun} ${name}’s clock went back between the writes.`
       : `Both timestamps came from one clock: ${name}’s.`;
   const skewUs = older.value.wall - older.at - (newer.value.wall - newer.at);
   const clocks = `The clocks were ${formatDuration(skewUs)} apart`;
   const [gap, wait] = [formatDuration(newer.at - older.at), formatDuration(commitWaitUs)];
   if (isLost && timestamps === 'hybrid')
-    return `${name} hadn’t heard of the first timestamp, so it used its own clock.`;
+    return `${noun} ${name} hadn’t heard of the first timestamp, so it used its own clock.`;
   if (isLost)
     return commitWaitUs > 0
       ? `${clocks}, and the wait was only ${wait}.`
       : `${clocks}, but the writes only ${gap} apart.`;
   if (newer.value.timestamp.l > newer.value.wall)
-    return `${name} had heard of a later timestamp, and counted on from it.`;
+    return `${noun} ${name} had heard of a later timestamp, and counted on from it.`;
   if (skewUs === 0) return 'The two clocks agreed.';
   if (skewUs < 0) return 'The newer write got its timestamp from the clock that was ahead.';
   if (commitWaitUs >= skewUs) return `${clocks}, and the wait of ${wait} covered that.`;
@@ -53,7 +54,12 @@ export function explainOrder(
 }
 
 /** Explains why a client has heard no “done”. */
-export function explainSilence(run: RunSnapshot, request: RequestRecord, wasSaved: boolean): string | null {
+export function explainSilence(
+  run: RunSnapshot,
+  request: RequestRecord,
+  wasSaved: boolean,
+  noun: string,
+): string | null {
   const { id, node: client } = request;
   if (id === null) return null;
   if (getEffects(run, 'reject').some(({ value }) => value === id))
@@ -78,15 +84,15 @@ export function explainSilence(run: RunSnapshot, request: RequestRecord, wasSave
   const asking = getRoleNodes(run.view, 'replica').find(
     (node) => getNodeState<ReplicaState>(node)?.awaitingTimestamp?.[id],
   );
-  if (asking) return `${run.getName(asking.id)} can’t save without a timestamp, and it got none.`;
+  if (asking) return `${noun} ${run.getName(asking.id)} can’t save without a timestamp, and it got none.`;
   if (!stamp && cause) return `The write is sent only once, and ${cause}.`;
   if (!stamp)
     return run.view.params.timestamps === 'oracle' ? null : 'The write never reached a running server.';
   const hasCrashed = run.outages.some(({ node, from }) => node === stamp.node && from >= stamp.at);
   const server = run.getName(stamp.node);
-  if (hasCrashed) return `${server} crashed before it stored the write.`;
+  if (hasCrashed) return `${noun} ${server} crashed before it stored the write.`;
   // A server that has had the time to store a write, and hasn't, has discarded it.
   return findFault(run, [stamp.node], request) || run.view.params.timestamps === 'oracle'
     ? null
-    : `${server} discarded it for its older timestamp, and no “done” came back.`;
+    : `${noun} ${server} discarded it for its older timestamp, and no “done” came back.`;
 }

@@ -46,7 +46,7 @@ it.each([
   ],
   ['The write is sent only once, and the link Ann–B is cut.', replicatedLamp, {}, [cut('ann', 'B')]],
   [
-    'B hadn’t heard of the first timestamp, so it used its own clock.',
+    'Server B hadn’t heard of the first timestamp, so it used its own clock.',
     cancelledOrder,
     { timestamps: 'hybrid' },
     [],
@@ -59,9 +59,9 @@ it.each([
     [],
   ],
   ['The clocks were 14 ms apart, and the wait of 14 ms covered that.', cancelledOrder, { wait: 14 }, []],
-  ['A crashed before it stored the write.', cancelledOrder, { wait: 14 }, [crash('A', 30)]],
+  ['Server A crashed before it stored the write.', cancelledOrder, { wait: 14 }, [crash('A', 30)]],
   [
-    'A can’t save without a timestamp, and it got none.',
+    'Server A can’t save without a timestamp, and it got none.',
     cancelledOrder,
     { timestamps: 'oracle' },
     [crash('time', 30)],

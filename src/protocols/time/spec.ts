@@ -4,7 +4,7 @@ import { findFault, formatFault } from '#/engine/contracts/find-fault';
 import { getNodeDisk, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects, hasLostDisk, type RunSnapshot } from '#/engine/contracts/spec';
 import type { Json, OperationRecord } from '#/engine/sim';
-import { capitalize, formatDuration, formatValue } from '#/engine/text';
+import { capitalize, formatDuration, formatNamed, formatValue } from '#/engine/text';
 import { explainOrder, explainSilence, findStamp } from './explain';
 import { getCells } from './replica';
 import type { Measurement } from './stopwatch';
@@ -135,11 +135,11 @@ type StoreFacts = ReturnType<typeof measureStore>;
 
 const UPDATE_MISSED = 'A replication message never arrived, and none is sent twice.';
 
-function explainStore(facts: StoreFacts): string | null {
+function explainStore(facts: StoreFacts, noun: string): string | null {
   const { run, discard, erased, unanswered, disagreement, previous, newest, params } = facts;
-  if (discard) return explainOrder(run, discard.kept.op.id, discard.lost.op.id, true);
+  if (discard) return explainOrder(run, discard.kept.op.id, discard.lost.op.id, true, noun);
   if (erased || (disagreement && facts.hasLostDisk)) return 'A server lost its disk.';
-  if (unanswered) return explainSilence(run, unanswered, unanswered.wasSaved);
+  if (unanswered) return explainSilence(run, unanswered, unanswered.wasSaved, noun);
   const replicas = getRoleNodes(run.view, 'replica').map(({ id }) => id);
   const fault = findFault(run, replicas, { startedAt: run.view.at, endedAt: null });
   if (disagreement && params.gossipUs > 0 && fault)
@@ -151,11 +151,13 @@ function explainStore(facts: StoreFacts): string | null {
   if (abandoned)
     return `${capitalize(run.getName(abandoned.node))} crashed, so a request was left unfinished.`;
   if (facts.staleRead || run.shortfall.length > 0 || !facts.isNewestEverywhere) return null;
-  return explainOrder(run, previous?.op.id, newest?.op.id, false);
+  return explainOrder(run, previous?.op.id, newest?.op.id, false, noun);
 }
 
 /** The sentences that depend on what the store holds. */
 interface StoreWording {
+  /** What the lesson calls A and B. */
+  readonly noun: 'Replica' | 'Server';
   readonly empty: string;
   readonly formatWriting: (value: string) => string;
   /** Every replica has the newest write. */
@@ -178,7 +180,7 @@ const createStoreSpec = (wording: StoreWording) =>
                 { kept: formatValue(kept.value), lost: formatValue(lost.value), writer },
                 writeMs,
               )
-            : `${replica} kept ${quote(kept.value)} and threw away the newer ${quote(lost.value)}.`;
+            : `${wording.noun} ${replica} kept ${quote(kept.value)} and discarded the newer ${quote(lost.value)}.`;
           return { text, involved: discardVictims };
         },
       },
@@ -238,10 +240,11 @@ const createStoreSpec = (wording: StoreWording) =>
         return wording.formatSuccess(formatValue(newest.value), writeMs);
       return hasAbandoned && stored ? `Every server has ${quote(stored)}.` : null;
     },
-    explain: explainStore,
+    explain: (facts) => explainStore(facts, wording.noun),
   });
 
 export const storeSpec = createStoreSpec({
+  noun: 'Replica',
   empty: 'No value has been written yet.',
   formatWriting: (value) => `Writing ${value}…`,
   formatSuccess: (value) => `Every replica has the newest write: ${value}.`,
@@ -249,6 +252,7 @@ export const storeSpec = createStoreSpec({
 });
 
 export const lampSpec = createStoreSpec({
+  noun: 'Replica',
   empty: 'Ann hasn’t touched the lamp yet.',
   formatWriting: (value) => `Ann asks to turn the lamp ${value}.`,
   formatSuccess: (value) => `The lamp is ${value}, as Ann wanted.`,
@@ -257,6 +261,7 @@ export const lampSpec = createStoreSpec({
 
 /** The only writes are "ordered" and then "cancelled". */
 export const orderSpec = createStoreSpec({
+  noun: 'Server',
   empty: 'Nobody has ordered a pizza yet.',
   formatWriting: (value) => `Saving “${value}”…`,
   formatSuccess: (value, writeMs) => `The order is ${value}. Saving took ${writeMs} ms.`,
@@ -282,12 +287,18 @@ export const syncSpec = defineSpec({
     return {
       clockError:
         worst && Math.abs(worst.us) >= TOLERANCE_US
-          ? `${getName(worst.id)}’s clock is the furthest off: ${formatDuration(Math.abs(worst.us))} ${worst.us > 0 ? 'fast' : 'slow'}.`
+          ? `${formatNamed('Server', getName(worst.id))}’s clock is the furthest off: ${formatDuration(Math.abs(worst.us))} ${worst.us > 0 ? 'fast' : 'slow'}.`
           : null,
       isAnyClientDown: clients.some(({ status }) => status === 'crashed'),
       measurements: requests.flatMap((request) =>
         request.f === 'measure' && request.outcome === 'ok'
-          ? [{ request, name: getName(request.node), ...(request.observation?.value as Measurement) }]
+          ? [
+              {
+                request,
+                name: formatNamed('Server', getName(request.node)),
+                ...(request.observation?.value as Measurement),
+              },
+            ]
           : [],
       ),
     };

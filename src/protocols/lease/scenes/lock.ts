@@ -4,6 +4,7 @@ import type { Mark, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene
 import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView } from '#/engine/sim';
+import { formatNamed } from '#/engine/text';
 import type { LockState } from '../lock-service';
 import type { ServerState } from '../server';
 import type { LeaseDisk, LeaseMessages } from '../types';
@@ -132,7 +133,8 @@ function drawStorage({ at, mark, history, params }: SceneRun, storage: NodeView)
 
 /** Describes an event by what it makes a node send, or by the token that a server receives. */
 function describeEvent({ trigger, entries, getName }: SceneEvent): string | null {
-  if (trigger.type === 'restarted') return `${getName(String(trigger.node))} starts again.`;
+  if (trigger.type === 'restarted')
+    return `${formatNamed('Server', getName(String(trigger.node)))} starts again.`;
   const sent = entries.find((entry) => entry.type === 'sent');
   if (trigger.type === 'timer fired' && trigger.node === 'lock')
     return sent ? `The lease ends, and ${getName(sent.to)} is next.` : 'The lease ends.';
@@ -141,13 +143,13 @@ function describeEvent({ trigger, entries, getName }: SceneEvent): string | null
   const [sender, receiver] = [sent.from, sent.to].map(getName);
   switch (kind) {
     case 'acquire':
-      return `${sender} asks for the lock.`;
+      return `Server ${sender} asks for the lock.`;
     case 'read':
-      return `${sender} gets token ${body.token}, and asks if the table is free.`;
+      return `Server ${sender} gets token ${body.token}, and asks if the table is free.`;
     case 'table':
-      return `${receiver} reads “${body.isFree ? 'free' : 'taken'}”.`;
+      return `Server ${receiver} reads “${body.isFree ? 'free' : 'taken'}”.`;
     case 'write':
-      return `${sender} sends ${body.guest}’s booking, with token ${body.token}.`;
+      return `Server ${sender} sends ${body.guest}’s booking, with token ${body.token}.`;
     case 'done':
       return `The storage accepts ${receiver}’s booking.`;
     case 'rejected':

@@ -194,8 +194,8 @@ function describeEvent(event: SceneEvent, initial: Json): string | null {
   const { trigger, before, getName } = event;
   const node = before.nodes.find(({ id }) => id === trigger.node);
   if (!node) return null;
-  const name = getName(node.id);
-  if (node.role === 'client') return describeClientEvent(event, name);
+  if (node.role === 'client') return describeClientEvent(event, getName(node.id));
+  const name = `Server ${getName(node.id)}`;
   const [sent] = getSentMessages(event);
   if (sent?.kind === 'replicate') return `${name} sends its update again.`;
   if (sent?.kind === 'forward' || sent?.kind === 'query') return `${name} asks ${getName(sent.to)}.`;
