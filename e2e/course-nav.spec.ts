@@ -8,9 +8,7 @@ import { openArticle } from './support/lesson-puzzles';
 import { coreSlugs, lessonSlugs } from './support/lesson-slugs';
 import { selectTheme, themes } from './support/themes';
 
-/** Next is in the recap, and again after the optional sections. */
-const navLink = (page: Page, name: string) =>
-  page.getByRole('link', { name: new RegExp(`^${name}:`) }).first();
+const navLink = (page: Page, name: string) => page.getByRole('link', { name: new RegExp(`^${name}:`) });
 const outline = (page: Page) => page.getByRole('dialog', { name: 'Lessons' });
 const lessonLinks = (page: Page) => outline(page).getByRole('listitem').getByRole('link');
 const searchField = (page: Page) => outline(page).getByRole('searchbox');
@@ -36,14 +34,16 @@ test('the topic is the heading, and Previous and Next lead to the adjacent lesso
   await expect(navLink(page, 'Previous')).toHaveCount(0);
 });
 
-test('offers the next lesson of the full course and of the core', async ({ page }) => {
-  const nextInCore = navLink(page, `Or take the next of the ${coreSlugs.length} essential lessons`);
+test('Next follows the chosen path', async ({ page }) => {
   await openLesson(page, 'latency-is-zero');
   await navLink(page, 'Next').click();
   await expect(page.getByRole('heading', { level: 1 })).toContainText(/bandwidth/i);
-  await nextInCore.click();
+  await button(page, `Switch to the ${coreSlugs.length} essential lessons`).click();
+  await navLink(page, 'Next').click();
   await expect(page).toHaveURL(/learn\/failover\/$/);
-  await expect(nextInCore).toHaveCount(0);
+  await navLink(page, 'Next').click();
+  await navLink(page, 'Next').filter({ hasText: 'Linearizability' }).click();
+  await expect(page).toHaveURL(/learn\/linearizability\/$/);
 });
 
 test('the core course ends with what the learner has done, and what to do next', async ({ page, axe }) => {
@@ -57,10 +57,7 @@ test('the core course ends with what the learner has done, and what to do next',
   await expect(
     page.getByText(`You have finished 1 of the ${coreSlugs.length} essential lessons.`),
   ).toBeVisible();
-  await page
-    .getByRole('region', { name: 'Recap' })
-    .getByRole('link', { name: 'Take the final test' })
-    .click();
+  await page.locator('[data-part=lesson-end]').getByRole('link', { name: 'Take the final test' }).click();
   const getLinks = (name: string) => page.getByRole('region', { name }).getByRole('link');
   await expect(getLinks('Not finished yet')).toHaveCount(coreSlugs.length - 1);
   await expect(getLinks('What to do next')).toHaveText(['Your system', 'Practice', 'Playground']);

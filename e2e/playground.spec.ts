@@ -9,7 +9,7 @@ import { selectTheme } from './support/themes';
 import { touch } from './support/touch';
 
 const PANEL = '[data-part=playground]';
-/** What the steps' bar leaves of the phone's window. */
+/** What the header leaves of the phone's window. */
 const MAX_PHONE_HEIGHT = 612;
 const slugs = lessonSlugs.filter((slug) =>
   existsSync(new URL(`../lessons/${slug}/playground.ts`, import.meta.url)),

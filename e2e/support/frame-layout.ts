@@ -81,7 +81,7 @@ export async function watchControls(frame: Locator): Promise<() => Promise<strin
 export const measureOverflow = (frame: Locator): Promise<number> =>
   frame.evaluate((element) => {
     const probe = element.appendChild(document.createElement('div'));
-    Object.assign(probe.style, { position: 'absolute', height: 'var(--steps-height, 0px)' });
+    Object.assign(probe.style, { position: 'absolute', height: 'var(--sticky-height, 0px)' });
     const barHeight = probe.offsetHeight;
     probe.remove();
     return Math.max(0, Math.round(element.getBoundingClientRect().height + barHeight - innerHeight));

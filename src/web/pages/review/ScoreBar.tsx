@@ -1,5 +1,5 @@
+import { formatScore, type Score } from '#/web/progress/score';
 import styles from './ScoreBar.module.css';
-import { formatScore, type Score } from './score';
 
 const KINDS = ['right', 'hinted', 'wrong', 'untried'] as const;
 

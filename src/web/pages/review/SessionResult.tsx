@@ -5,15 +5,16 @@ import { getDrillPath } from '#/course/drills/drills';
 import { hasLesson, topics } from '#/web/pages/course/course-outline';
 import { drawCaseId } from '#/web/pages/drill/draw-case-id';
 import { type Progress, SaveFileOffer } from '#/web/progress';
+import { countResults, formatScore } from '#/web/progress/score';
 import { Link } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
 import { Button } from '#/web/ui';
 import { fallacies, incidents } from '../../../../lessons/incidents';
+import { getScore } from './lesson-score';
 import { INCIDENT_SLUG } from './practice-answers';
 import { ScoreBar } from './ScoreBar';
 import styles from './SessionResult.module.css';
 import { SESSION_TITLES } from './SessionView';
-import { countResults, formatScore, getScore } from './score';
 import { getSectionPath, type Session, type SessionPlan, type SessionQuestion } from './use-session';
 
 function describeQuestion({ slug, cardId, section }: SessionQuestion) {

@@ -6,9 +6,10 @@ import { formatCount } from '#/engine/text';
 import { type Topic, topics } from '#/web/pages/course/course-outline';
 import { MISSING_TOPICS } from '#/web/pages/course/missing-topics';
 import type { Progress } from '#/web/progress';
+import { formatScore } from '#/web/progress/score';
 import { Button, Checkbox, VisuallyHidden } from '#/web/ui';
+import { getScore, SCORE_RULE } from './lesson-score';
 import { ScoreBar } from './ScoreBar';
-import { formatScore, getScore, SCORE_RULE } from './score';
 import styles from './TestMe.module.css';
 
 interface SelectionProps {

@@ -6,6 +6,7 @@ import { getLessonProgress, type Progress } from '#/web/progress';
 import type { FirstAttemptResult } from '#/web/progress/answer';
 import { shuffle } from '#/web/question/shuffle';
 import { incidents } from '../../../../lessons/incidents';
+import { findResult } from './lesson-score';
 import {
   type Card,
   getCardKey,
@@ -15,7 +16,6 @@ import {
 } from './practice-answers';
 import { type Candidate, getLastSeenMs, NEVER_SEEN, type QuestionPool } from './question-pool';
 import { countReviewsLeft, getSchedule, MAX_REVIEWS_PER_DAY, toDay } from './review-schedule';
-import { findResult } from './score';
 
 /** A question to ask, and the card that its answer counts for. */
 export interface SelectedQuestion extends Card {

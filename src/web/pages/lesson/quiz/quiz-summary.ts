@@ -1,7 +1,9 @@
 /** What a quiz's first answers say about a learner, by the lesson's ideas. An idea is the section that teaches it. */
 
 import { group } from 'd3-array';
-import type { QuestionStanding } from './quiz-turns';
+import type { FirstAttemptResult } from '#/web/progress/answer';
+import { countResults, formatScore } from '#/web/progress/score';
+import type { QuestionStanding, Turn } from './quiz-turns';
 
 /** Returns the headings of the ideas that are known, and of those to reread. An idea with a skipped question isn't known. */
 export function groupIdeas(standings: readonly QuestionStanding[]): { known: string[]; toReread: string[] } {
@@ -20,12 +22,11 @@ export function groupIdeas(standings: readonly QuestionStanding[]): { known: str
   return { known: known.map(([section]) => section), toReread: toReread.map(([section]) => section) };
 }
 
-/** Returns a text such as "3 right, 1 wrong, 1 not tried". */
-export function formatFirstAnswers(standings: readonly QuestionStanding[]): string {
-  const count = (isCorrect: boolean | null) =>
-    standings.filter(({ first }) => first.isCorrect === isCorrect).length;
-  return Object.entries({ right: count(true), wrong: count(false), 'not tried': count(null) })
-    .filter(([, amount]) => amount > 0)
-    .map(([label, amount]) => `${amount} ${label}`)
-    .join(', ');
+function toResult({ isCorrect, hints }: Turn): FirstAttemptResult | null {
+  if (isCorrect === null) return null;
+  if (!isCorrect) return 'wrong';
+  return hints > 0 ? 'hinted' : 'right';
 }
+
+export const formatFirstAnswers = (standings: readonly QuestionStanding[]): string =>
+  formatScore(countResults(standings.map(({ first }) => toResult(first))));

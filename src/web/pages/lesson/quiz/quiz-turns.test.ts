@@ -101,5 +101,5 @@ it('lists an idea as known only if all its questions were right without a hint, 
       : getStanding(respond(emptyLessonProgress, untried.first, isCorrect, hints), asked);
   });
   expect(groupIdeas(standings)).toEqual({ known: ['known'], toReread: ['mixed', 'hinted'] });
-  expect(formatFirstAnswers(standings)).toBe('4 right, 1 wrong, 1 not tried');
+  expect(formatFirstAnswers(standings)).toBe('3 right, 1 with a hint, 1 wrong, 1 not tried');
 });

@@ -1,7 +1,8 @@
 import { quizQuestions } from 'virtual:lesson-practice-index';
 import { expect, it } from 'vitest';
 import { emptyLessonProgress, emptyProgress, type PracticeAnswer, type Progress } from '#/web/progress';
-import { countResults, findResult, findWeakest, formatScore, getScore } from './score';
+import { countResults, formatScore } from '#/web/progress/score';
+import { findResult, findWeakest, getScore } from './lesson-score';
 
 /** The quiz's first answer to `id` was wrong, and its retry is finished. */
 const createProgress = (id: string, ...answers: Partial<PracticeAnswer>[]): Progress => ({
