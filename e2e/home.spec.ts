@@ -62,7 +62,7 @@ test('the layout does not shift on the first tap on a phone', { tag: '@firefox' 
   await (browserName === 'firefox' ? cutButton.click() : cutButton.tap());
   await expect(button(page, 'Repair the link')).toBeVisible();
   expect(await getButtonRect()).toEqual(before);
-  await expect(demoResult(page)).toHaveText('A hears nothing. Is B down?');
+  await expect(demoResult(page)).toHaveText('Server A hears nothing. Is B down?');
   expect(await getButtonRect()).toEqual(before);
   await context.close();
 });
@@ -84,7 +84,7 @@ test('shows a returning visitor where they stopped and the demo, from the first 
   const before = await card.boundingBox();
   await waitForShell(page);
   await button(page, 'Cut the link').click();
-  await expect(demoResult(page)).toHaveText('A hears nothing. Is B down?');
+  await expect(demoResult(page)).toHaveText('Server A hears nothing. Is B down?');
   await expect(card).toContainText(/Lesson 1 of \d+, started/);
   expect((await card.boundingBox())?.height).toBe(before?.height);
   const continueLink = card.getByRole('link', { name: 'Continue' });

@@ -106,7 +106,7 @@ export async function cutLinkOnHomePage(page: Page, input: InputDriver): Promise
   const frame = page.getByRole('figure', { name: 'Are you there?' });
   await input.press(button(frame, 'Cut the link'));
   // A sees only silence, so it can't tell what happened to B.
-  await expect(getByPart(frame, 'status')).toHaveText('A hears nothing. Is B down?');
+  await expect(getByPart(frame, 'status')).toHaveText('Server A hears nothing. Is B down?');
   await expect(button(frame, 'Repair the link')).toBeVisible();
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatCount, formatDuration, formatList, formatNumber, formatPercent } from './text';
+import { formatCount, formatDuration, formatList, formatNamed, formatNumber, formatPercent } from './text';
 
 it('joins a list without a comma before the conjunction', () => {
   expect([[], ['A'], ['A', 'B'], ['A', 'B', 'C']].map((items) => formatList(items))).toEqual([
@@ -9,6 +9,14 @@ it('joins a list without a comma before the conjunction', () => {
     'A, B and C',
   ]);
   expect(formatList(['A', 'B', 'C'], 'or')).toBe('A, B or C');
+});
+
+it('puts a noun before letters, but not before other names', () => {
+  expect([['A'], ['A', 'B'], ['Dublin']].map((names) => formatNamed('Server', ...names))).toEqual([
+    'Server A',
+    'Servers A and B',
+    'Dublin',
+  ]);
 });
 
 it('groups only the digits before the decimal point', () => {

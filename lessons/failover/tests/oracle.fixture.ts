@@ -29,11 +29,11 @@ const oracle: SceneOracle = (run) => {
     'The shop crashed(|, and forgot which orders were waiting).': hasCrashed('shop'),
     'A failover needs an answer from both replicas.': params.needsAllReplicas === true,
     'The shop can’t reach a running database.': databases.every(isUnreachable),
-    '(A|B|C) waits for * replica(|s), and can reach too few.': (count) =>
+    'Database (A|B|C) waits for * replica(|s), and can reach too few.': (count) =>
       replicasToWaitFor !== 0 && Number(count) === replicasToWaitFor && databases.some(isUnreachable),
     'That was luck: * happened to have every confirmed order.': (name) =>
       replicasToWaitFor === 0 && hasTakenOver(name),
-    '* had every confirmed order, and the shop sent the others again.': hasTakenOver,
+    'Database * had every confirmed order, and the shop sent the others again.': hasTakenOver,
   };
   return [
     reasons,

@@ -20,7 +20,7 @@ await testSpecCases(data, [
     [],
     'violated: wrong: 3 confirmed orders lost, 3 order numbers reused. The primary said “saved” without waiting for a replica.',
   ],
-  ['loses nothing if it waits for a replica', { wait: 1 }, [], 'ok: B took over. All 10 orders confirmed'],
+  ['loses nothing if it waits for a replica', { wait: 1 }, [], 'ok: Database B took over. All 10 orders confirmed'],
   ['needs no failover for a short outage', { downtime: 0.2 }, [], 'ok: All 10 orders confirmed'],
   [
     'replaces a primary that is only cut off',
@@ -32,7 +32,7 @@ await testSpecCases(data, [
     'replaces a primary that has lost its disk',
     { downtime: 0, wait: 1 },
     [[700, 'wipe', 'A']],
-    'ok: B took over.',
+    'ok: Database B took over.',
   ],
   [
     'reports orders that were only on a lost disk',
@@ -50,7 +50,7 @@ await testSpecCases(data, [
     'fails over twice',
     { lag: 0, wait: 1, downtime: 1.5 },
     [[1300, 'crash', 'B']],
-    'ok: C took over. All 10 orders confirmed, and none lost.',
+    'ok: Database C took over. All 10 orders confirmed, none lost.',
   ],
   [
     'says why an order is missing while a failover is blocked',

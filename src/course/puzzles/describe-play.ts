@@ -74,7 +74,7 @@ export function describeEvents(play: Play, lastEvent = play.view.index): readonl
     return [
       trigger && scene.describeEvent?.({ trigger, entries, before, after, getName }),
       crash &&
-        `${formatNamed('Server', getName(crash.node as string))} ${crash.disk === 'lost' ? 'loses its disk' : 'crashes'}.`,
+        `${formatNamed(scene.nodeNoun ?? 'Server', getName(crash.node as string))} ${crash.disk === 'lost' ? 'loses its disk' : 'crashes'}.`,
     ];
   });
   return [...new Set(sentences.flatMap((sentence) => sentence || []))];

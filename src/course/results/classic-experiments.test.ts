@@ -217,7 +217,7 @@ describe('failover', () => {
 
   it('fails over again if the new primary crashes while orders wait', async () => {
     expect(await play({ wait: 1 }, [...restartAt(1400, 'A'), ...crashAt(1500, 'B')])).toMatch(
-      /^ok: [AC] took over/,
+      /^ok: Database [AC] took over/,
     );
   });
 });

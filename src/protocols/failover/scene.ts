@@ -202,7 +202,7 @@ function describeShop({ trigger, entries, before }: SceneEvent): string | null {
   if (!sent) return null;
   const { kind, body } = asMessage<FailoverMessages>(sent);
   if (kind === 'order') return `The shop sends ${getCustomer(body.ids[0] ?? 0)}’s order to ${sent.to}.`;
-  if (kind === 'promote') return `The shop makes ${sent.to} the primary.`;
+  if (kind === 'promote') return `The shop promotes ${sent.to}.`;
   return statuses
     ? 'The shop has too few answers, and asks again.'
     : 'The shop times out, and asks the replicas.';
@@ -219,7 +219,7 @@ function describeDatabase({ trigger, entries }: SceneEvent): string | null {
       ? `Database ${to} refuses the copy: ${from} is no longer the primary.`
       : `Database ${to} refuses the copy: it lacks earlier orders.`;
   const write = entries.find((entry) => entry.type === 'persisted' && entry.key === 'log');
-  if (write?.type !== 'persisted') return `Database ${to} already has ${formatOrders(body.entries)}.`;
+  if (write?.type !== 'persisted') return `${formatOrders(body.entries)} ${body.entries.length === 1 ? 'is' : 'are'} already at ${to}.`;
   return write.append
     ? `Database ${to} stores ${formatOrders(body.entries)}.`
     : `Database ${to} replaces its log with ${from}’s.`;
@@ -283,6 +283,7 @@ export const failoverScene: Scene = {
     }
   },
 
+  nodeNoun: 'Database',
   describeEvent: (event) => (event.trigger.node === 'shop' ? describeShop : describeDatabase)(event),
 
   // After the last progress, only copies that arrive are new. The rest are probes and resends.

@@ -90,7 +90,7 @@ export const failoverSpec = defineSpec({
         if (lost > 0) return { text: `${formatConfirmed(lost)} lost in a failover.`, involved };
         // A later failover can bring the orders back.
         return incomplete
-          ? { text: `${incomplete.name} took over without ${formatConfirmed(incomplete.count)}.`, involved }
+          ? { text: `Database ${incomplete.name} took over without ${formatConfirmed(incomplete.count)}.`, involved }
           : null;
       },
       isExercised: ({ failovers, confirmed }) => failovers > 0 && confirmed > 0,
@@ -133,10 +133,10 @@ export const failoverSpec = defineSpec({
     },
   },
   describeProgress: ({ confirmed, promoted }) =>
-    `${formatCount(confirmed, 'order')} confirmed.${promoted ? ` ${promoted} has taken over.` : ''}`,
+    `${formatCount(confirmed, 'order')} confirmed.${promoted ? ` Database ${promoted} has taken over.` : ''}`,
   describeSuccess: ({ confirmed, promoted, fastestMs }) =>
     promoted
-      ? `${promoted} took over. All ${confirmed} orders confirmed, and none lost.`
+      ? `Database ${promoted} took over. All ${confirmed} orders confirmed, none lost.`
       : `All ${confirmed} orders confirmed, the fastest in ${Math.round(fastestMs)} ms.`,
   explain(facts, property) {
     const { incomplete, erased, unavailableOrders, unanswered, promoted, replicasToWaitFor } = facts;
@@ -159,7 +159,7 @@ export const failoverSpec = defineSpec({
     if (!promoted || facts.confirmed === 0) return null;
     return replicasToWaitFor === 0
       ? `That was luck: ${promoted} happened to have every confirmed order.`
-      : `${promoted} had every confirmed order, and the shop sent the others again.`;
+      : `Database ${promoted} had every confirmed order, and the shop sent the others again.`;
   },
   findCaveat: ({ deadPrimary }) =>
     deadPrimary && `Now ${deadPrimary} is down. The shop fails over only when an order gets no answer.`,

@@ -6,7 +6,7 @@ import { apply, runWithFaults } from '../time/run-faults.fixture';
 import home from './scenarios/home';
 import heartbeats from './scenarios/partial-failure';
 
-const SILENCE = 'degraded: A hears nothing. Is B down?';
+const SILENCE = 'degraded: Server A hears nothing. Is B down?';
 const answer = message('B', 'A', 'answer');
 
 await testSpecCases(home, [

@@ -47,6 +47,6 @@ await testSpecCases(lastTable, [
     'reports servers that wait for a lost message',
     {},
     [[550, 'crash', 'storage']],
-    'violated: stuck: A and B will wait for ever',
+    'violated: stuck: Servers A and B will wait for ever',
   ],
 ]);

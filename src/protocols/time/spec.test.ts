@@ -96,8 +96,8 @@ it('keeps a client’s hybrid timestamp across a restart', async () => {
 });
 
 it.each([
-  ['violated: A’s wall clock measured 40 ms as −20 ms.', {}, []],
-  ['degraded: B’s clock is the furthest off: 129 ms slow.', { discipline: 'off' }, []],
+  ['violated: Server A’s wall clock measured 40 ms as −20 ms.', {}, []],
+  ['degraded: Server B’s clock is the furthest off: 129 ms slow.', { discipline: 'off' }, []],
   ['ok: Every running clock is within 1 ms of the time server.', {}, [crash('A', 0)]],
   ['ok: Every clock is within 1 ms of the time server.', { 'request-delay': 0, 'reply-delay': 0 }, []],
 ] as const)('ntp %#: %s', async (line, knobs, faults) => {
