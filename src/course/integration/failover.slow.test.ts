@@ -20,7 +20,12 @@ await testSpecCases(data, [
     [],
     'violated: wrong: 3 confirmed orders lost, 3 order numbers reused. The primary said “saved” without waiting for a replica.',
   ],
-  ['loses nothing if it waits for a replica', { wait: 1 }, [], 'ok: Database B took over. All 10 orders confirmed'],
+  [
+    'loses nothing if it waits for a replica',
+    { wait: 1 },
+    [],
+    'ok: Database B took over. All 10 orders confirmed',
+  ],
   ['needs no failover for a short outage', { downtime: 0.2 }, [], 'ok: All 10 orders confirmed'],
   [
     'replaces a primary that is only cut off',

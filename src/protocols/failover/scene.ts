@@ -219,7 +219,8 @@ function describeDatabase({ trigger, entries }: SceneEvent): string | null {
       ? `Database ${to} refuses the copy: ${from} is no longer the primary.`
       : `Database ${to} refuses the copy: it lacks earlier orders.`;
   const write = entries.find((entry) => entry.type === 'persisted' && entry.key === 'log');
-  if (write?.type !== 'persisted') return `${formatOrders(body.entries)} ${body.entries.length === 1 ? 'is' : 'are'} already at ${to}.`;
+  if (write?.type !== 'persisted')
+    return `${formatOrders(body.entries)} ${body.entries.length === 1 ? 'is' : 'are'} already at ${to}.`;
   return write.append
     ? `Database ${to} stores ${formatOrders(body.entries)}.`
     : `Database ${to} replaces its log with ${from}’s.`;

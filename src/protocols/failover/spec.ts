@@ -90,7 +90,10 @@ export const failoverSpec = defineSpec({
         if (lost > 0) return { text: `${formatConfirmed(lost)} lost in a failover.`, involved };
         // A later failover can bring the orders back.
         return incomplete
-          ? { text: `Database ${incomplete.name} took over without ${formatConfirmed(incomplete.count)}.`, involved }
+          ? {
+              text: `Database ${incomplete.name} took over without ${formatConfirmed(incomplete.count)}.`,
+              involved,
+            }
           : null;
       },
       isExercised: ({ failovers, confirmed }) => failovers > 0 && confirmed > 0,
