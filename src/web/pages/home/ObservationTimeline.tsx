@@ -45,7 +45,7 @@ function GrowingBar({ player }: Pick<FaultDemoState, 'player'>) {
   const bar = useRef<SVGRectElement>(null);
   useEffect(() => player.onPaint((at) => bar.current?.setAttribute('width', toPercent(at))), [player]);
   return (
-    <svg className={styles.bar} role="img" aria-label="A waits">
+    <svg className={styles.bar} role="img" aria-label="Server A waits">
       <rect ref={bar} className={styles.waitingPeriod} height="100%" width="0" />
       <text x="12" y="50%" dy="0.35em">
         waits
@@ -61,7 +61,7 @@ function CompletedBar({ observation: { untilUs, hasReply } }: { observation: Dem
     <svg
       className={styles.bar}
       role="img"
-      aria-label={hasReply ? `A waits ${ms} ms and hears “yes”` : `A waits ${ms} ms and hears nothing`}
+      aria-label={hasReply ? `Server A waits ${ms} ms and hears “yes”` : `Server A waits ${ms} ms and hears nothing`}
     >
       <rect className={styles.waitingPeriod} height="100%" width={end} />
       <text x="12" y="50%" dy="0.35em">
