@@ -8,7 +8,12 @@ import { ensureBrowser } from '../../src/tooling/scripts/browsers.mjs';
 import type { PortablePage } from './portable-page';
 
 /** Key codes from the W3C WebDriver specification. */
-const KEY_CODES: Record<string, string> = { ArrowRight: '\uE014', End: '\uE010', Enter: '\uE007', Home: '\uE011' };
+const KEY_CODES: Record<string, string> = {
+  ArrowRight: '\uE014',
+  End: '\uE010',
+  Enter: '\uE007',
+  Home: '\uE011',
+};
 
 /** The size of the window. The page's own is a little smaller in WebKitGTK, which has a toolbar. */
 const WINDOW = { width: 1280, height: 860 };

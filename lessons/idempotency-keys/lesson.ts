@@ -6,7 +6,7 @@ export const claims = [];
 const expectPaid = (expected: number) => numbers({ paid: expected });
 
 export const quiz = [
-  ask.predict('reused-key', 'Two pizzas, and a reinstalled app', variants.reusesKey, {
+  ask.predict('reused-key', 'A reinstalled app', variants.reusesKey, {
     replaces: ['pay-again'],
     question:
       'Nora buys a pizza with key 1. She reinstalls her app, which counts from 1 again, and buys a second pizza. Receipts get lost, so the app sends each payment twice. How many charges are there?',

@@ -59,6 +59,7 @@ export const quiz = [
       question:
         'Payment gets a taco with timestamp 2, then a pizza with 1. It logs each and passes it on, but only the pizza reaches Kitchen. Both servers start at 0. Which timestamp does Kitchen log?',
       variant: variants.pizzaLateTacoLost,
+      pauseBefore: { type: 'delivered', to: 'payment', nth: 2 },
       isScale: true,
       options: [
         option('one', '1', kitchenEndsAt(1)),

@@ -23,11 +23,11 @@ const PAGE = [
   '## An idea',
   '<Still name="paid" caption="Paid once." trial="Crash" />',
   '</Explanation>',
-  '<Sandbox />',
-  '<Quiz />',
   '<Recap>',
   'Look for `a.b`. It takes 1.5 s.',
   '</Recap>',
+  '<Sandbox />',
+  '<Quiz />',
 ].join('\n\n');
 const first = { id: 'first', kind: 'live', slider: 'loss', situation: 'Nora pays.' };
 const second = { id: 'second', kind: 'defend', trials: [{ title: 'Crash' }], situation: 'Nora pays.' };
@@ -46,7 +46,7 @@ interface Changes {
 async function verify({
   page = PAGE,
   puzzles = [first, second],
-  data = { quiz: [onStage, {}] },
+  data = { quiz: [onStage, { stops: [] }, {}, {}] },
   checks = [paid, once],
   ending = { sandbox: {} },
 }: Changes) {
@@ -85,9 +85,8 @@ it.each<[string, Changes]>([
   ['required puzzles, not 1', { puzzles: [first] }],
   ['required puzzles, not 6', { puzzles: [first, ...Array(5).fill(second)] }],
   ['Give second a situation', { puzzles: [first, { ...second, situation: undefined }] }],
-  ['after the recap', { puzzles: [first, { ...second, isOptional: true }] }],
-  ['before <Playground />', { ...withPlayground, ...edit('<Puzzle', '<Playground />\n\n<Puzzle') }],
-  ['before <Sandbox />', edit('<Puzzle', '<Sandbox />\n\n<Puzzle')],
+  ['after the quiz', { puzzles: [first, { ...second, isOptional: true }] }],
+  ['before the recap', edit('<Puzzle', '<Recap />\n\n<Puzzle')],
   ['first is already on the page', edit('id="second"', 'id="first"')],
   ["no puzzle 'secnod'", edit('id="second"', 'id="secnod"')],
   ['with <Explanation of="second">', edit('of="second"', 'of="first"')],
@@ -107,8 +106,9 @@ it.each<[string, Changes]>([
   ['for another caption, “Paid once.”', edit('once', 'twice')],
   ["no trial 'Cut'", edit('Crash', 'Cut')],
   ['a brief has no still', { puzzles: [first, { ...second, kind: 'brief' }] }],
-  ['questions, not 5', { data: { quiz: Array(5).fill(onStage) } }],
-  ['plays on the stage', { data: { quiz: [{}, {}] } }],
+  ['questions, not 3', { data: { quiz: Array(3).fill(onStage) } }],
+  ['questions, not 7', { data: { quiz: Array(7).fill(onStage) } }],
+  ['must play on the stage', { data: { quiz: [onStage, {}, {}, {}] } }],
 ])('reports “%s”', async (message, changes) => {
   expect(await verify(changes)).toMatchObject([
     { verdict: 'failed', detail: expect.stringContaining(message) },

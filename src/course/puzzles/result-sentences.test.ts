@@ -43,9 +43,13 @@ test.each([
   [
     'split-brain',
     'late answer 1 A>B 1300ms',
-    'The answer reached B 1.3 s late. B passed Bob’s request on to the leader, and got the answer too late',
+    'The answer reached B 1.3 s late. Server B passed Bob’s request on to the leader, and got the answer too late',
   ],
-  ['split-brain', 'late book 1 B>A 1750ms', 'reached A 1.8 s late. B passed Bob’s request on to the leader'],
+  [
+    'split-brain',
+    'late book 1 B>A 1750ms',
+    'reached A 1.8 s late. Server B passed Bob’s request on to the leader',
+  ],
   [
     'split-brain',
     'late answer 1 B>bob 1300ms',
@@ -67,6 +71,6 @@ test('cap doesn’t say that B came back if it paid before a crash that never en
   const moves = parseTry(puzzle, module, ['slider 135', 'crash B from 150ms']);
   assert(moves);
   expect(getLiveResult(puzzle, judgeTry(puzzle, module, moves)).reason).toMatch(
-    /^A’s “\$40” never reached B/,
+    /^Server A’s “\$40” never reached B/,
   );
 });

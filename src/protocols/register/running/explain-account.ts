@@ -150,8 +150,7 @@ export function explainOverwrite(facts: {
 }): Explanation {
   const { gap, trueBalance, winner, entry } = facts;
   const balance = formatDollars(winner.receipt.balance);
-  const lost =
-    gap.count === 1 && gap.last ? namePayment(gap.last.request) : formatCount(gap.count, 'change');
+  const lost = gap.count === 1 && gap.last ? namePayment(gap.last.request) : formatCount(gap.count, 'change');
   const sum =
     trueBalance === winner.receipt.balance
       ? 'Only by luck do they cancel out.'

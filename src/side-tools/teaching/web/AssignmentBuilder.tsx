@@ -6,7 +6,16 @@ import { useEffect, useState } from 'react';
 import { LEVELS, type Level } from '#/course/drills/case-code';
 import { DRILLS, type Drill } from '#/course/drills/drills';
 import { hrefTo, Link, useRouteContext } from '#/web/router';
-import { Checkbox, CopyButton, Disclosure, NumberField, Select, TextField, useEntrySnapshot } from '#/web/ui';
+import {
+  Checkbox,
+  CopyButton,
+  Disclosure,
+  NumberField,
+  Select,
+  Status,
+  TextField,
+  useEntrySnapshot,
+} from '#/web/ui';
 import {
   type AssignedDrill,
   type Assignment,
@@ -156,7 +165,7 @@ export function AssignmentBuilder({ onLinkChange }: { onLinkChange: (link: strin
         ))}
       </Disclosure>
       {!assignment ? (
-        <p role="status">{describeMissingLink()}</p>
+        <Status>{describeMissingLink()}</Status>
       ) : (
         <>
           <TextField label={`The link, with ${formatItemCounts(assignment)}`} value={link} readOnly mono />

@@ -117,7 +117,7 @@ test('starts another system without the faults of the first', async () => {
 test.each(['#scenario=nothing', '#s=v2.damaged'])('says that %s cannot be shown', async (hash) => {
   await openSite(`/lab/${hash}`);
   await expect.poll(readMain).toContain('That run cannot be shown');
-  expect(readTitle()).toBe('Playground');
+  expect(readTitle()).toBe('Lab');
 });
 
 test('an embed hides the parts that its address names, and a locked one can’t be changed', async () => {

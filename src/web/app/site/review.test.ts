@@ -1,7 +1,13 @@
 // @vitest-environment happy-dom
 import { act } from 'react';
 import { expect, test } from 'vitest';
+import { getQuestionState } from '#/course/grading/question-state';
+import { neitherLesson } from '#/course/neither-lesson.fixture';
+import type { Question } from '#/course/schema/quiz';
 import { coreLessons } from '#/web/pages/course/course-outline';
+import { getStanding } from '#/web/pages/lesson/quiz/quiz-turns';
+import { getLessonProgress } from '#/web/progress/progress';
+import { saveResponses } from '#/web/progress/question-progress';
 import { getProgressStore } from '#/web/progress/use-progress';
 import {
   click,
@@ -30,7 +36,7 @@ test('a review asks a miss of an unfinished lesson, outlasts a reload, and saves
   await openSite('/practice/');
   await expect.poll(readMain).toContain('Nothing to review yet');
   await importMisses(POSSIBILITIES_ID);
-  expect(readMain()).toContain('Your weakest topic Unknown outcomes');
+  expect(readMain()).toContain('The only topic you have tried Unknown outcomes');
   await clickWhenReady('Start review');
   await missAllCases();
   await reload();
@@ -45,6 +51,24 @@ test('a review asks a miss of an unfinished lesson, outlasts a reload, and saves
   expect(listAnswers()).toMatchObject([{ mode: 'review', isCorrect: false }]);
   clickButtons('Practice');
   await expect.poll(readMain).toContain('You have 1 missed question waiting');
+});
+
+test('a right answer in Review settles the quiz’s retry, and changes no first answer', async () => {
+  await openSite('/practice/');
+  const question = neitherLesson.quiz.find(({ id }) => id === POSSIBILITIES_ID) as Question;
+  const missed = { responses: ['yes', 'yes', 'yes'], hints: 0 };
+  const state = getQuestionState(question, missed.responses);
+  act(() =>
+    getProgressStore().update('neither', (lesson) =>
+      saveResponses(lesson, question.id, missed, state, '2026-03-09'),
+    ),
+  );
+  const readLesson = () => getLessonProgress(getProgress(), 'neither');
+  const { firstAnswers } = readLesson();
+  expect(getStanding(readLesson(), question).open?.round).toBe(1);
+  await clickWhenReady('Start review', 'No', 'Next case', 'Yes', 'Next case', 'No');
+  expect(getStanding(readLesson(), question).open).toBeUndefined();
+  expect(readLesson().firstAnswers).toEqual(firstAnswers);
 });
 
 test('Learn shows the same scores as Practice', async () => {

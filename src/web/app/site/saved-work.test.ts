@@ -39,7 +39,7 @@ async function deleteInOtherTab(): Promise<void> {
 describe('after “Delete it all” in another tab', () => {
   test('a test in progress ends, and leaving doesn’t save it again', async () => {
     await openSite('/course/summary/');
-    await clickWhenReady('Start the test', 'Not at all');
+    await clickWhenReady('Start the test', 'The timeout has cancelled the booking.');
     await reload();
     expect(readStorage()).toContain('wrong');
     await deleteInOtherTab();
@@ -196,7 +196,7 @@ describe('persistent storage', () => {
       await clickWhenReady('Start the test');
       await act(async () => getProgressStore().setSetting('speed', '2'));
       expect(persist).not.toHaveBeenCalled();
-      await clickWhenReady('Not at all');
+      await clickWhenReady('The timeout has cancelled the booking.');
       await act(async () => {});
       expect(persist).toHaveBeenCalledOnce();
       expect(readMain()).not.toContain('Save a copy');

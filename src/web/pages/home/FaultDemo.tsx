@@ -53,7 +53,9 @@ export function FaultDemo({ scenario, module }: { scenario: Scenario; module: Pr
         <ObservationTimeline {...demo} />
         <Status className={styles.result}>
           <StatusIcon status={showsConclusion ? 'degraded' : result.status} />
-          <span>{showsConclusion ? 'Server A can’t tell: all three faults look the same.' : result.text}</span>
+          <span>
+            {showsConclusion ? 'Server A can’t tell: all three faults look the same.' : result.text}
+          </span>
         </Status>
       </figure>
     </PlayerProvider>

@@ -61,7 +61,9 @@ function CompletedBar({ observation: { untilUs, hasReply } }: { observation: Dem
     <svg
       className={styles.bar}
       role="img"
-      aria-label={hasReply ? `Server A waits ${ms} ms and hears “yes”` : `Server A waits ${ms} ms and hears nothing`}
+      aria-label={
+        hasReply ? `Server A waits ${ms} ms and hears “yes”` : `Server A waits ${ms} ms and hears nothing`
+      }
     >
       <rect className={styles.waitingPeriod} height="100%" width={end} />
       <text x="12" y="50%" dy="0.35em">

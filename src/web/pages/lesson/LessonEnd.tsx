@@ -108,9 +108,14 @@ function findNextStep(lesson: ListedLesson, path: CoursePath): NextStep {
   return next ? toLessonStep(next, 'lesson', lessons) : { ...finalTest, kicker: 'The end of the course' };
 }
 
+/** While the quiz above it is open, it is plain, or it would look like the quiz's own way on. */
 function NextCard({ to, kicker, title, teaser }: NextStep) {
+  const lesson = useLesson();
+  const isQuizOpen = useLessonTasks(lesson.slug, lesson).some(
+    ({ kind, isLeftToDo }) => kind === 'question' && isLeftToDo,
+  );
   return (
-    <Link to={to} rel="next" className={styles.next}>
+    <Link to={to} rel="next" className={cx(styles.next, isQuizOpen && styles.plain)}>
       <span>
         <small>{kicker}</small> <b>{title}</b> {teaser && <span className={styles.teaser}>{teaser}</span>}
       </span>

@@ -147,7 +147,7 @@ describe('Quiz', () => {
     choose('one');
     expect(getStepId()).toBe('slow-request');
     await reopen();
-    expect(getStepId()).toBe('refund-handler');
+    expect(getStepId()).toBe(neitherLesson.quiz[1]?.id);
     restart();
     await reopen();
     expect(getStepId()).toBe('slow-request');
@@ -158,13 +158,16 @@ describe('Quiz', () => {
     choose('one');
     expect(queryAll('[aria-label="Skip this question"]')).toEqual([]);
     press('Result');
-    expect(getPart('quiz').textContent).toContain(`1 right, ${neitherLesson.quiz.length - 1} not tried`);
+    expect(getPart('quiz').textContent).toContain(
+      `1 right, 0 wrong, ${neitherLesson.quiz.length - 1} not tried`,
+    );
     press(/^Answer the/);
-    expect(getStepId()).toBe('refund-handler');
+    expect(getStepId()).toBe(neitherLesson.quiz[1]?.id);
   });
 
   it('skips questions, saves a question that was finished with help, and leads on', async () => {
     await openQuiz();
+    press(/^Question 5/);
     press('Skip this question');
     expect(getStepId()).toBe('refund-handler');
     press('Hint');
@@ -175,8 +178,8 @@ describe('Quiz', () => {
       firstAnswers: { 'refund-handler': { isCorrect: false, hints: 1 } },
     });
     expect(getPart('feedback').querySelector('a')?.hash).toBe('#only-some-errors-prove-that-a-call-failed');
-    press('Next question');
-    expect(document.activeElement?.getAttribute('aria-label')).toMatch(/^Question 3 of /);
+    press('See your result');
+    expect(document.activeElement?.getAttribute('aria-label')).toBe('Your result');
   });
 
   it('marks a question after a miss, and leads back to it from the result', async () => {
@@ -203,12 +206,12 @@ describe('Quiz', () => {
 
   it('marks possibilities with a miss, even if the last answer is right', async () => {
     await openQuiz();
-    press(/^Question 3/);
+    press(/^Question 4/);
     for (const [i, id] of ['yes', 'yes', 'no'].entries()) {
       if (i > 0) press('Next case');
       choose(id);
     }
-    expect(getButton(/^Question 3/).getAttribute('aria-label')).toMatch(/Missed$/);
+    expect(getButton(/^Question 4/).getAttribute('aria-label')).toMatch(/Missed$/);
   });
 
   it('asks an unseen twin in a second pass, and keeps the first answers', async () => {

@@ -108,7 +108,7 @@ export function PracticePage() {
     <div className={styles.page}>
       <div className={styles.top}>
         <PageTitle>Practice</PageTitle>
-        <a href="#test-me">Test me</a>
+        <a href="#test-me">Scores</a>
         <a href="#puzzles">Puzzles</a>
       </div>
       <noscript>

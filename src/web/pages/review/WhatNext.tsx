@@ -19,7 +19,7 @@ function describeReview(plan: ReviewPlan | null): { title: string; text: string 
   if (questions.length > 0)
     return {
       title: `${formatCount(questions.length, 'question')} to review`,
-      text: missedCount > 0 ? 'Retry what you missed.' : 'See what you still remember.',
+      text: missedCount > 0 ? 'Your misses come first.' : 'See what you still remember.',
     };
   if (waitDays === Infinity)
     return { title: 'Nothing to review yet', text: 'The questions that you miss come back here.' };
@@ -55,9 +55,12 @@ interface WhatNextProps {
 export function WhatNext({ progress, isLoading, onReview, onTest }: WhatNextProps) {
   const plan = useReviewPlan(progress);
   const questions = plan?.questions ?? [];
-  const weakest = findWeakest(
-    topics.map((topic) => ({ ...topic, score: getScore(topic.lessons, progress ?? emptyProgress) })),
-  );
+  const scored = topics.map((topic) => ({
+    ...topic,
+    score: getScore(topic.lessons, progress ?? emptyProgress),
+  }));
+  const weakest = findWeakest(scored);
+  const triedCount = scored.filter(({ score }) => score.right + score.hinted + score.wrong > 0).length;
   const variant = questions.length > 0 ? 'plain' : 'primary';
   return (
     <div className={styles.next} data-loading={progress === null || undefined}>
@@ -72,7 +75,8 @@ export function WhatNext({ progress, isLoading, onReview, onTest }: WhatNextProp
         <Card
           title={
             <>
-              <small>Your weakest topic</small> {weakest.title}
+              <small>{triedCount > 1 ? 'Your weakest topic so far' : 'The only topic you have tried'}</small>{' '}
+              {weakest.title}
             </>
           }
           text={formatScore(weakest.score)}

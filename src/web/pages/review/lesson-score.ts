@@ -8,7 +8,7 @@ import { countResults, type Score } from '#/web/progress/score';
 import { getResult, listPracticeAnswers } from './practice-answers';
 
 export const SCORE_RULE =
-  'Your score counts your first answer to each quiz question. An answer in Review or Test me replaces it, but a retry doesn’t.';
+  'Each quiz question counts once: your first answer in the lesson, or your latest in Review or Test me.';
 
 /** Returns the result that counts for a question of a quiz, or null. Its twin and what it replaces count as itself. */
 export function findResult(

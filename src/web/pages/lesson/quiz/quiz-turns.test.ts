@@ -4,7 +4,7 @@ import { neitherLesson } from '#/course/neither-lesson.fixture';
 import type { Question } from '#/course/schema/quiz';
 import { emptyLessonProgress, type LessonProgress } from '#/web/progress/progress';
 import { saveResponses, saveRetry } from '#/web/progress/question-progress';
-import { formatFirstAnswers, groupIdeas } from './quiz-summary';
+import { groupIdeas, scoreFirstAnswers } from './quiz-summary';
 import { getStanding, type Turn } from './quiz-turns';
 
 const question = neitherLesson.quiz.find(({ id }) => id === 'slow-request') as Question;
@@ -100,6 +100,9 @@ it('lists an idea as known only if all its questions were right without a hint, 
       ? untried
       : getStanding(respond(emptyLessonProgress, untried.first, isCorrect, hints), asked);
   });
-  expect(groupIdeas(standings)).toEqual({ known: ['known'], toReread: ['mixed', 'hinted'] });
-  expect(formatFirstAnswers(standings)).toBe('3 right, 1 with a hint, 1 wrong, 1 not tried');
+  expect(groupIdeas(standings)).toMatchObject({
+    known: [{ section: 'known' }],
+    toReread: [{ section: 'mixed' }, { section: 'hinted' }],
+  });
+  expect(scoreFirstAnswers(standings)).toEqual({ right: 3, hinted: 1, wrong: 1, untried: 1 });
 });

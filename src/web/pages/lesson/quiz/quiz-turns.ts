@@ -3,8 +3,8 @@
 import { getTwinQuestion } from '#/course/grading/choices';
 import { getQuestionState, type QuestionState } from '#/course/grading/question-state';
 import type { Question } from '#/course/schema/quiz';
-import { getOwn, type LessonProgress } from '#/web/progress/progress';
-import { getQuestionProgress } from '#/web/progress/question-progress';
+import { getOwn, type LessonProgress, type QuestionProgress } from '#/web/progress/progress';
+import { getQuestionProgress, saveRetry } from '#/web/progress/question-progress';
 
 /** One asking of a question in the present pass through the quiz. */
 export interface Turn {
@@ -18,6 +18,8 @@ export interface Turn {
   /** Null until the turn is answered. */
   readonly isCorrect: boolean | null;
 }
+
+const getRetryId = (id: string, round: number) => `${id}-retry-${round}`;
 
 const findTwin = (question: Question) => (question.kind === 'predict' ? getTwinQuestion(question) : null);
 
@@ -33,15 +35,22 @@ function getFirstAsked({ questions, firstAnswers, credits }: LessonProgress, que
 function getRetry(progress: LessonProgress, { question, round, state }: Turn): Question {
   const toRetry = (version: Question): Question => ({
     ...version,
-    id: `${version.id}-retry-${round + 1}`,
+    id: getRetryId(version.id, round + 1),
     ...(version.kind === 'predict' && { twin: undefined }),
   });
   const original = toRetry(question);
   const twin = findTwin(question);
-  if (!twin || getOwn(progress.questions, original.id)) return original;
+  if (!twin) return original;
   const twinRetry = toRetry(twin);
-  const wasTwinLast = state.attempts.at(-1)?.prompt.id.startsWith(twin.id);
-  return wasTwinLast && !getOwn(progress.questions, twinRetry.id) ? original : twinRetry;
+  // Another tab or a review may have answered either.
+  const [saved] = [original, twinRetry]
+    .filter(({ id }) => getOwn(progress.questions, id))
+    .sort(
+      (a, b) =>
+        Number(getQuestionProgress(progress, b.id).isFinished) -
+        Number(getQuestionProgress(progress, a.id).isFinished),
+    );
+  return saved ?? (state.attempts.at(-1)?.prompt.id.startsWith(twin.id) ? original : twinRetry);
 }
 
 /** Returns a question's first turn, and one more for each miss. So the last one is right, or not answered yet. */
@@ -79,4 +88,19 @@ export function getStanding(progress: LessonProgress, question: Question): Quest
     open: turns.find(({ isCorrect }) => isCorrect === null),
     turns,
   };
+}
+
+/**
+ * Counts a right answer from outside the lesson as the retry that its quiz is waiting for, if there is one.
+ * @param askedId The id of the question, or of its twin.
+ */
+export function settleRetry(
+  progress: LessonProgress,
+  question: Question,
+  askedId: string,
+  saved: Omit<QuestionProgress, 'isFinished'>,
+): LessonProgress {
+  const { open } = getStanding(progress, question);
+  if (!open || open.round === 0) return progress;
+  return saveRetry(progress, getRetryId(askedId, open.round), { ...saved, isFinished: true });
 }
