@@ -21,11 +21,15 @@ async function open(page: Page, hash = ''): Promise<void> {
   await waitForPage(page);
 }
 
-/** Returns the top and the height of each puzzle's box in the document. */
+/** Returns the top and the height of each puzzle's box. Under the quiz, which fits its question, tops count from its end. */
 const measureBoxes = (page: Page) =>
-  getByPart(page, 'article-puzzle').evaluateAll((boxes) =>
-    boxes.map((element) => [Math.round(element.getBoundingClientRect().top + scrollY), element.clientHeight]),
-  );
+  getByPart(page, 'article-puzzle').evaluateAll((boxes) => {
+    const quizEnd = document.getElementById('the-quiz')?.getBoundingClientRect().bottom ?? Infinity;
+    return boxes.map((element) => {
+      const { top } = element.getBoundingClientRect();
+      return [Math.round(top > quizEnd ? top - quizEnd : top + scrollY), element.clientHeight];
+    });
+  });
 
 test.use({ viewport: PHONE, contextOptions: { reducedMotion: 'reduce' } });
 

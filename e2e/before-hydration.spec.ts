@@ -50,7 +50,7 @@ test('opens the quiz step that was pressed before hydration', async ({ page }) =
   const unblockScripts = await openWithScriptsBlocked(page, 'learn/neither/');
   await button(page, /^Question 2: /).click();
   unblockScripts();
-  await expect(page.locator('[data-step=refund-handler] [data-part=panel]')).toBeVisible();
+  await expect(page.locator('[data-step=after-silence] [data-part=panel]')).toBeVisible();
 });
 
 /** A second click would remove the fault. */

@@ -41,7 +41,7 @@ test('Next follows the chosen path', async ({ page }) => {
   await button(page, `Switch to the ${coreSlugs.length} essential lessons`).click();
   await navLink(page, 'Next').click();
   await expect(page).toHaveURL(/learn\/failover\/$/);
-  await navLink(page, 'Next').click();
+  await navLink(page, 'Next').filter({ hasText: 'CAP' }).click();
   await navLink(page, 'Next').filter({ hasText: 'Linearizability' }).click();
   await expect(page).toHaveURL(/learn\/linearizability\/$/);
 });

@@ -303,7 +303,7 @@ test('a puzzle hides its canvases while it is off screen, and comes back as it w
 });
 
 test('of two puzzles in sight, only the one that was touched last plays', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 3200 });
+  await page.setViewportSize({ width: 1280, height: 4400 });
   const first = await openWithStoppedClock(page);
   const second = getByPart(page.locator('#puzzle-get-a-receipt'), 'panel');
   for (const frame of [first, second]) await expect(frame).toBeInViewport({ ratio: 1 });

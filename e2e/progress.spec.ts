@@ -106,8 +106,8 @@ test('a save that fails in the quiz warns there, once', async ({ page }) => {
       throw new DOMException('Full.', 'QuotaExceededError');
     };
   });
-  await button(page, /^Question 2: /).click();
-  await page.locator('[data-option=longer]').click();
+  await button(page, /^Question 1: /).click();
+  await page.locator('[data-option=zero]').click();
   const warning = page.getByText('This browser can’t save your progress.');
   await expect(warning).toBeInViewport({ ratio: 1 });
   await button(page, 'Dismiss').click();

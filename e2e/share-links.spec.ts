@@ -169,7 +169,7 @@ test.describe('a corrupt or malicious link', () => {
       await expect(
         page.getByRole('main').getByRole('link', { name: 'Playground', exact: true }),
       ).toBeVisible();
-      await expect(page).toHaveTitle(/^Lab/);
+      await expect(page).toHaveTitle(/^Playground/);
       expect(await readStorage()).toBe(before);
     });
   }

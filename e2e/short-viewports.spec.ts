@@ -4,7 +4,7 @@ import { revealQuiz } from './support/lesson-puzzles';
 import { getPinnedHeights } from './support/pinned-heights';
 
 for (const slug of ['neither', 'raft'])
-  test(`${slug} pins only its header with the steps, and nothing in a low window`, async ({ page }) => {
+  test(`${slug} pins only its header and its outline, and nothing in a low window`, async ({ page }) => {
     await openLesson(page, slug);
     for (const [width, height, maxPinnedPx] of [
       [390, 664, 48],
@@ -15,8 +15,9 @@ for (const slug of ['neither', 'raft'])
       await page.setViewportSize({ width, height });
       await revealQuiz(page);
       const heights = await getPinnedHeights(page);
-      // The steps lie on top of the header.
       expect(heights, `${width} × ${height}`).toHaveLength(maxPinnedPx > 0 ? 2 : 0);
-      expect(Math.max(0, ...heights), `${width} × ${height}`).toBeLessThanOrEqual(maxPinnedPx);
+      // The outline lies on top of the header, or in a wide window beside the text.
+      const aboveText = width >= 1200 ? heights.slice(0, 1) : heights;
+      expect(Math.max(0, ...aboveText), `${width} × ${height}`).toBeLessThanOrEqual(maxPinnedPx);
     }
   });

@@ -3,7 +3,7 @@ import { expect, type Page } from './fixtures';
 
 async function leaveAndGoBack(page: Page): Promise<void> {
   await openCoursePage(page);
-  await expect(page).toHaveTitle(/course/i);
+  await expect(page).toHaveTitle(/^Learn/);
   await page.goBack();
 }
 

@@ -64,7 +64,7 @@ export const quiz = [
   ),
   ask.breakingPoint('ordered-links', 'Connections that keep their order', variants.withSlowQuestion, {
     question:
-      'Each link keeps its order, and phones show messages on arrival. Messages to and from Bob take 1 s. He answers Ann’s question after 1.4 s. Cem deletes the table 1 s after he gets that answer, unless he has the question. What is the smallest Ann-to-Cem delay at which he does so?',
+      'In a chat, Ann asks a question. It reaches Bob after 1 s. He types “Yes.” for 1.4 s, which reaches Cem 1 s later. If Cem still lacks the question 1 s after that, he misreads “Yes.” and deletes data. What is the smallest Ann-to-Cem delay at which that happens?',
     section: 'An answer can overtake its question',
     hints: ['Two paths lead from Ann’s question to Cem’s decision. How long is the path through Bob?'],
     reason:

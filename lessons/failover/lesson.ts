@@ -150,7 +150,7 @@ export const quiz = [
     section: 'A failover loses what wasn’t copied yet',
     hints: ['Which orders has A confirmed, but not yet sent, when it crashes?'],
     reason:
-      'A confirms 20 orders in 400 ms. B’s usual lag is 100 ms of that, which leaves 300 ms. The lag at the crash counts, not the usual lag.',
+      'Database A confirms 20 orders in 400 ms. B’s usual lag is 100 ms of that, which leaves 300 ms. The lag at the crash counts, not the usual lag.',
     label: 'Copies are lost for',
     unit: 'ms',
     from: 0,

@@ -193,14 +193,14 @@ export const blockedBySite = still({
       ],
     },
     {
-      quote: 'So does Ben,',
+      quote: 'Ben waits too,',
       expect: [
         now.node('airline', { state: { waiting: [{ customer: 'ben' }] } }),
         run.endsWith('ben-buys', 'open'),
       ],
     },
     {
-      quote: 'who has never used it.',
+      quote: 'although he has never used it.',
       expect: [
         run.has({ type: 'sent', from: 'ben', to: 'airline' }),
         run.has({ type: 'sent', from: 'ben', to: 'site' }, 0),

@@ -206,7 +206,7 @@ export const everyEvent = picture.causality({
     return { exceptions: exceptions.length };
   },
   caption:
-    'Dots are events, and arrows are messages. Pick any event: its clock dominates exactly the clocks in its past.',
+    'Dots are events, and arrows are messages. Pick any event. Of the other events’ clocks, its clock dominates exactly those in its past.',
   checks: [{ expect: numbers({ exceptions: 0 }) }],
 });
 

@@ -51,7 +51,7 @@ export default definePuzzles(
     id: 'overwrite-unseen',
     title: 'Erase a plan that Bob never saw',
     situation:
-      'Three phones share a dinner plan. Ann picks pizza, then Bob sushi. Each change gets the next version number. The highest version wins. In a tie, Bob beats Ann.',
+      'Three phones share a dinner plan. Ann picks pizza, then Bob picks sushi. Each change gets the next version number. The highest wins. In a tie, Bob beats Ann.',
     rules: 'Make sushi win on all phones, without Bob seeing pizza.',
     concept: 'A hidden conflict',
     hints: [

@@ -7,3 +7,6 @@ export const listQuestions = ({
   finalQuestion,
 }: Pick<LessonData, 'quiz' | 'finalQuestion'>): Question[] =>
   finalQuestion ? [...quiz, finalQuestion] : quiz;
+
+/** How long a beginner takes for a question and its feedback. It is an assumption, not a measurement. */
+export const MINUTES_PER_QUESTION = 1.25;

@@ -28,17 +28,17 @@ const files = {
 it('labels each snippet as run, unit-tested or a sketch, and names its client', () => {
   const labels = [...addSnippetEvidence(page, 'a', files).matchAll(/evidence="(.*)"/g)];
   expect(labels.map(([, label]) => label)).toEqual([
-    'Run in a test with real servers.',
-    'Run on PostgreSQL 15.1. Uses the npm package pg. Your pool needs timeouts and an “error” listener.',
+    'Tested with real servers.',
+    'Tested on PostgreSQL 15.1. Uses the npm package pg. Your pool needs timeouts and an “error” listener.',
     'Unit-tested, without a real server.',
     'Sketch: we haven’t run it.',
   ]);
 });
 
 it.each([
-  ['a.sql', 'SELECT 1;', 'Run on PostgreSQL 15.1.'],
-  ['a.ts', "import { Redis } from 'ioredis';", 'Run on Redis 7.0.'],
-  ['a.ts', 'await fetch(url);', 'Run in a test with real servers.'],
+  ['a.sql', 'SELECT 1;', 'Tested on PostgreSQL 15.1.'],
+  ['a.ts', "import { Redis } from 'ioredis';", 'Tested on Redis 7.0.'],
+  ['a.ts', 'await fetch(url);', 'Tested with real servers.'],
 ])('names only the servers that %s talks to: %s', (file, source, label) => {
   const json = JSON.stringify({ ...recording, snippets: { [file]: hashSnippet(source) } });
   const folder = { [file]: source, 'cut.recording.json': json };

@@ -36,8 +36,8 @@ function describeTests(file: string, files: Files, recordings: readonly Recordin
     .flatMap((recording) => Object.entries(recording.products))
     .filter(([product]) => talksTo(product, file, files[file] ?? ''))
     .map((entry) => entry.join(' '));
-  if (products.length > 0) return `Run on ${formatList(products)}.`;
-  if (experiments.length > 0) return 'Run in a test with real servers.';
+  if (products.length > 0) return `Tested on ${formatList(products)}.`;
+  if (experiments.length > 0) return 'Tested with real servers.';
   const test = files['snippets.test.ts'] ?? files['snippets.slow.test.ts'] ?? '';
   const isTested = test.includes(`'./${file.replace(/\.ts$/, '')}'`) || test.includes(`URL('${file}'`);
   return isTested ? 'Unit-tested, without a real server.' : 'Sketch: we haven’t run it.';

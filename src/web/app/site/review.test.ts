@@ -80,7 +80,7 @@ test('Learn shows the same scores as Practice', async () => {
   expect(readScores()).toBe(scores);
 });
 
-test('Test me mixes the ticked topics without hints, and counts nothing that was skipped', async () => {
+test('Test me mixes the selected topics without hints, and counts nothing that was skipped', async () => {
   await openSite('/practice/');
   const scores = readScores();
   for (const label of document.querySelectorAll('label'))
@@ -97,6 +97,15 @@ test('Test me mixes the ticked topics without hints, and counts nothing that was
   clickButtons('Practice');
   await expect.poll(readTitle).toBe('Practice');
   expect(readScores()).toBe(scores);
+});
+
+test('a test that was left can be continued', async () => {
+  await openSite('/practice/');
+  for (const label of document.querySelectorAll('label')) if (label.textContent === 'Consensus') click(label);
+  await clickWhenReady('Test me on', 'Skip');
+  await visit('/practice/');
+  await clickWhenReady('Continue Test me: 2 of 15');
+  await expect.poll(readTitle).toBe('Test me: 2 of 15');
 });
 
 /** Picks options until the question has a first attempt, right or wrong. */

@@ -156,7 +156,7 @@ function LessonStatus({ isDone }: { isDone: boolean }) {
   const left = [hasLeft('puzzle') && 'its puzzles', hasLeft('question') && 'its quiz'];
   return (
     <p className={cx('supplemental', styles.status)}>
-      {`To get this lesson’s tick, finish ${left.filter(Boolean).join(' and ')} at any time.`}
+      {`To complete this lesson, finish ${left.filter(Boolean).join(' and ')} at any time.`}
     </p>
   );
 }

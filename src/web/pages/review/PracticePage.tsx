@@ -10,11 +10,11 @@ import { countResults, formatScore } from '#/web/progress/score';
 import { Link, useRouteContext, useSearch } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { sitePages } from '#/web/router/site-pages';
-import { useToast } from '#/web/ui';
+import { Button, useToast } from '#/web/ui';
 import styles from './PracticePage.module.css';
 import { planTestMe, TEST_ME_LENGTH } from './plan-test-me';
 import { SessionResult } from './SessionResult';
-import { SessionView } from './SessionView';
+import { SESSION_TITLES, SessionView } from './SessionView';
 import { TestMe } from './TestMe';
 import { countSteps, type SessionPlan, useSession } from './use-session';
 import { WhatNext } from './WhatNext';
@@ -86,6 +86,9 @@ export function PracticePage() {
   const [selected, setSelected] = useState<readonly string[]>([]);
   const [isLoading, setIsLoading] = useState(false);
   const isInSession = useSearch() === SESSION_QUERY && countSteps(session) > 0;
+  // Back leaves a sitting with one tap, often by mistake.
+  const [lastSession, setLastSession] = useState(session);
+  if (isInSession && lastSession !== session) setLastSession(session);
   if (isInSession && isActive) return <SessionView session={session} onChange={change} />;
   if (isInSession) return <SessionResult session={session} progress={progress} onRetry={start} />;
 
@@ -100,7 +103,7 @@ export function PracticePage() {
     if (plan) open(plan);
     else
       toast({
-        text: 'Some of these lessons aren’t downloaded yet. Check your connection and reload the page, or tick other lessons.',
+        text: 'Some of these lessons aren’t downloaded yet. Check your connection and reload the page, or select other lessons.',
       });
   }
 
@@ -114,6 +117,14 @@ export function PracticePage() {
       <noscript>
         <p>Practice needs JavaScript. You can read the lessons without it.</p>
       </noscript>
+      {lastSession.index < countSteps(lastSession) && (
+        <Button
+          className={styles.resume}
+          onClick={() => navigate(`/${path}${SESSION_QUERY}`, () => change(lastSession))}
+        >
+          {`Continue ${SESSION_TITLES[lastSession.mode]}: ${lastSession.index + 1} of ${countSteps(lastSession)}`}
+        </Button>
+      )}
       <WhatNext
         progress={loadedProgress}
         isLoading={isLoading}
@@ -125,8 +136,8 @@ export function PracticePage() {
       </Section>
       <Section
         id="test-me"
-        title="Test me"
-        text={`Tick topics or lessons. You get up to ${TEST_ME_LENGTH} questions and exercises, without hints.`}
+        title="Scores and Test me"
+        text={`Select topics, or single lessons in them. You get up to ${TEST_ME_LENGTH} questions and exercises, without hints.`}
       >
         <TestMe
           progress={progress}

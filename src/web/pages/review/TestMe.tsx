@@ -1,4 +1,4 @@
-/** Shows the score of each topic and lesson, and lets the learner tick those to be tested on. */
+/** Shows the score of each topic and lesson, and lets the learner select those to be tested on. */
 
 import type { ListedLesson } from 'virtual:lessons';
 import { useState } from 'react';
@@ -14,25 +14,29 @@ import styles from './TestMe.module.css';
 
 interface SelectionProps {
   progress: Progress;
-  /** The slugs of the ticked lessons. */
+  /** The slugs of the selected lessons. */
   selected: readonly string[];
   onSelect: (slugs: readonly string[]) => void;
 }
 
 function TopicRow({ topic, progress, selected, onSelect }: SelectionProps & { topic: Topic }) {
   const { title, lessons } = topic;
-  const tickedCount = lessons.filter(({ slug }) => selected.includes(slug)).length;
-  const isPartlyTicked = tickedCount > 0 && tickedCount < lessons.length;
-  const [isOpen, setIsOpen] = useState(isPartlyTicked);
-  function tick(changed: readonly ListedLesson[], isTicked: boolean): void {
+  const selectedCount = lessons.filter(({ slug }) => selected.includes(slug)).length;
+  const isPartlySelected = selectedCount > 0 && selectedCount < lessons.length;
+  const [isOpen, setIsOpen] = useState(isPartlySelected);
+  function select(changed: readonly ListedLesson[], isSelected: boolean): void {
     const slugs = changed.map(({ slug }) => slug);
     const others = selected.filter((slug) => !slugs.includes(slug));
-    onSelect(isTicked ? [...others, ...slugs] : others);
+    onSelect(isSelected ? [...others, ...slugs] : others);
   }
   return (
     <li className={styles.topic}>
       <div className={styles.name}>
-        <Checkbox label={title} checked={tickedCount > 0} onChange={(isTicked) => tick(lessons, isTicked)} />
+        <Checkbox
+          label={title}
+          checked={selectedCount > 0}
+          onChange={(isSelected) => select(lessons, isSelected)}
+        />
       </div>
       <ScoreBar score={getScore(lessons, progress)} />
       <button
@@ -41,7 +45,7 @@ function TopicRow({ topic, progress, selected, onSelect }: SelectionProps & { to
         aria-expanded={isOpen}
         onClick={() => setIsOpen(!isOpen)}
       >
-        {isPartlyTicked && `${tickedCount} of `}
+        {isPartlySelected && `${selectedCount} of `}
         {formatCount(lessons.length, 'lesson')}
         <VisuallyHidden>{` on ${title}`}</VisuallyHidden>
       </button>
@@ -52,7 +56,7 @@ function TopicRow({ topic, progress, selected, onSelect }: SelectionProps & { to
               <Checkbox
                 label={lesson.term}
                 checked={selected.includes(lesson.slug)}
-                onChange={(isTicked) => tick([lesson], isTicked)}
+                onChange={(isSelected) => select([lesson], isSelected)}
               />
               <small>{formatScore(getScore([lesson], progress))}</small>
             </li>
@@ -69,7 +73,7 @@ export function TestMe({
   ...props
 }: SelectionProps & { isLoading: boolean; onStart: () => void }) {
   const count = props.selected.length;
-  const label = count > 0 ? `Test me on ${formatCount(count, 'lesson')}` : 'Tick a topic to start';
+  const label = count > 0 ? `Test me on ${formatCount(count, 'lesson')}` : 'Select a topic to start';
   return (
     <>
       <div>

@@ -15,12 +15,13 @@ import styles from './WhatNext.module.css';
 function describeReview(plan: ReviewPlan | null): { title: string; text: string } {
   if (!plan || (plan.missingCount > 0 && plan.questions.length === 0))
     return { title: 'Review', text: 'The questions that you miss come back here.' };
-  const { questions, missedCount, waitDays } = plan;
-  if (questions.length > 0)
-    return {
-      title: `${formatCount(questions.length, 'question')} to review`,
-      text: missedCount > 0 ? 'Your misses come first.' : 'See what you still remember.',
-    };
+  const { questions, missedCount, restingCount, waitDays } = plan;
+  if (questions.length > 0) {
+    const title = `${formatCount(questions.length, 'question')} to review`;
+    if (restingCount > 0)
+      return { title, text: `${formatCount(restingCount, 'more missed question')} will follow by tomorrow.` };
+    return { title, text: missedCount > 0 ? 'Your misses come first.' : 'See what you still remember.' };
+  }
   if (waitDays === Infinity)
     return { title: 'Nothing to review yet', text: 'The questions that you miss come back here.' };
   const when = ['in a few hours', 'tomorrow'][waitDays] ?? `in ${waitDays} days`;

@@ -163,6 +163,8 @@ export interface Review {
   readonly questions: readonly SelectedQuestion[];
   /** How many cards were missed when they were last asked, due or not. */
   readonly missedCount: number;
+  /** How many of those aren't due yet. */
+  readonly restingCount: number;
   /** Days until the next review: 0 if that is today, and Infinity without any card. */
   readonly waitDays: number;
 }
@@ -195,6 +197,11 @@ export function selectReview(pools: readonly QuestionPool[], progress: Progress,
       return select(card, candidate);
     });
   const nextDay = Math.min(...cards.map(({ dueDay }) => dueDay));
-  const missedCount = cards.filter(({ isMissed }) => isMissed).length;
-  return { questions, missedCount, waitDays: Math.max(nextDay - today, limit === 0 ? 1 : 0) };
+  const missed = cards.filter(({ isMissed }) => isMissed);
+  return {
+    questions,
+    missedCount: missed.length,
+    restingCount: missed.filter(({ isDue }) => !isDue).length,
+    waitDays: Math.max(nextDay - today, limit === 0 ? 1 : 0),
+  };
 }

@@ -17,7 +17,8 @@ async function loadPlan(progress: Progress): Promise<ReviewPlan> {
   const hasCards = slugs.length > 0 || listPracticeAnswers(progress, INCIDENT_SLUG).length > 0;
   const modules =
     hasCards && (await Promise.all([import('./load-pools'), import('./select-questions')]).catch(() => null));
-  if (!modules) return { questions: [], missedCount: 0, waitDays: Infinity, missingCount: slugs.length };
+  if (!modules)
+    return { questions: [], missedCount: 0, restingCount: 0, waitDays: Infinity, missingCount: slugs.length };
   const [{ loadPools }, { selectReview }] = modules;
   const { pools, missingCount } = await loadPools(slugs);
   return { ...selectReview(pools, progress, Date.now()), missingCount };

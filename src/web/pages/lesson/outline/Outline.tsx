@@ -39,8 +39,11 @@ export function Outline({ entries, minutes }: OutlineProps) {
   const position = useReadingPosition(useMemo(() => entries.map(({ anchor }) => anchor), [entries]));
   const statuses = useEntryStatuses(entries);
   const { index, pathShare, isQuizInSight } = position;
-  const isAnswering = isQuizInSight && data.quiz.some((question) => getStanding(progress, question).open);
-  const timeLeft = pathShare < 1 ? `${estimateMinutesLeft(minutes, position, statuses)} min left` : 'The end';
+  const openQuestions = data.quiz.map((question) => getStanding(progress, question).open !== undefined);
+  const isAnswering = isQuizInSight && openQuestions.includes(true);
+  const tasks = entries.map(({ kind }, i) => ({ kind, status: statuses[i] }));
+  const timeLeft =
+    pathShare < 1 ? `${estimateMinutesLeft(minutes, position, tasks, openQuestions)} min left` : 'The end';
   const close = () => listRef.current?.hidePopover();
   useEffect(() => centreEntry(listRef.current, index), [index]);
   return (

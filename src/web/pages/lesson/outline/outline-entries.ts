@@ -1,6 +1,7 @@
 /** The entries of a lesson's outline, their ticks, and the time that they take. */
 
 import type { ReactNode } from 'react';
+import { MINUTES_PER_QUESTION } from '#/course/list-questions';
 import { hasWonPlayground } from '#/course/puzzles/playground-keys';
 import { hasWonSandbox } from '#/course/puzzles/sandbox-keys';
 import { getPuzzleProgress } from '#/web/progress/progress';
@@ -57,13 +58,24 @@ export function useEntryStatuses(entries: readonly OutlineEntry[]): EntryStatus[
   return entries.map(getStatus);
 }
 
-/** Counts only what lies ahead: its text, and an equal share of the practice for each entry that is open. */
+/**
+ * Counts only what lies ahead: its text, an equal share for each open puzzle, and the open questions.
+ * @param openQuestions For each question of the quiz, whether it waits for an answer.
+ */
 export function estimateMinutesLeft(
   { reading, practice }: LessonMinutes,
-  { index, pathShare }: ReadingPosition,
-  statuses: readonly EntryStatus[],
+  { index, pathShare }: Pick<ReadingPosition, 'index' | 'pathShare'>,
+  entries: readonly { readonly kind: OutlineEntry['kind']; readonly status: EntryStatus | undefined }[],
+  openQuestions: readonly boolean[],
 ): number {
-  const openCount = statuses.slice(index).filter((status) => status === 'open').length;
-  const taskCount = statuses.filter((status) => status !== 'text').length;
-  return Math.max(1, Math.round(reading * (1 - pathShare) + (practice * openCount) / taskCount));
+  const puzzleMinutes = practice - openQuestions.length * MINUTES_PER_QUESTION;
+  const puzzleCount = entries.filter(({ kind }) => kind === 'puzzle').length;
+  const openCount = entries
+    .slice(index)
+    .filter(({ kind, status }) => kind === 'puzzle' && status === 'open').length;
+  const quizMinutes = openQuestions.filter(Boolean).length * MINUTES_PER_QUESTION;
+  return Math.max(
+    1,
+    Math.round(reading * (1 - pathShare) + (puzzleMinutes * openCount) / puzzleCount + quizMinutes),
+  );
 }

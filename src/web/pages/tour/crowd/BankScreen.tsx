@@ -27,7 +27,7 @@ const POLICIES = [
     id: 'refuse',
     label: 'Refuse them all',
     title: 'You chose consistency',
-    text: 'No account is overdrawn, but no customer has cash. Choose this if you can’t repair a mistake. A and C can still pay, because they are a majority.',
+    text: 'No account is overdrawn, but no customer has cash. Choose this if you can’t repair a mistake. Servers A and C can still pay, because they are a majority.',
   },
 ] as const;
 
