@@ -111,7 +111,8 @@ test('a save that fails in the quiz warns there, once', async ({ page }) => {
   const warning = page.getByText('This browser can’t save your progress.');
   await expect(warning).toBeInViewport({ ratio: 1 });
   await button(page, 'Dismiss').click();
-  await page.locator('[data-option=unknown]').click();
-  await expect(button(page, /^Question 2: .*Missed at first$/)).toBeVisible();
+  await button(page, 'Try a similar case').click();
+  await page.locator('[data-option=three]').click();
+  await expect(button(page, /^Question 1: .*Missed$/)).toBeVisible();
   await expect(warning).toHaveCount(0);
 });

@@ -1,9 +1,7 @@
-import { loadPlayground } from '../load-playground';
-
 /** Loads a lesson's playground with the components that show it. Resolves to null if the lesson has none. */
 export async function loadPlaygroundViews(slug: string) {
   const [playground, { PlaygroundFrame, PlaygroundStill }] = await Promise.all([
-    loadPlayground(slug),
+    import('../load-playground').then(({ loadPlayground }) => loadPlayground(slug)),
     import('./LoadedPlayground'),
   ]);
   return playground && { playground, PlaygroundFrame, PlaygroundStill };

@@ -5,7 +5,7 @@ import { getProgressStore, useLessonProgress, useSetting } from '#/web/progress/
 import { CheckIcon, ChevronDownIcon, cx, VisuallyHidden } from '#/web/ui';
 import { useLesson } from '../LessonContext';
 import type { LessonMinutes } from '../lesson-module';
-import { getStanding } from '../quiz/quiz-turns';
+import { useStandings } from '../quiz/use-standings';
 import styles from './Outline.module.css';
 import { estimateMinutesLeft, type OutlineEntry, useEntryStatuses } from './outline-entries';
 import { useReadingPosition } from './use-reading-position';
@@ -39,7 +39,7 @@ export function Outline({ entries, minutes }: OutlineProps) {
   const position = useReadingPosition(useMemo(() => entries.map(({ anchor }) => anchor), [entries]));
   const statuses = useEntryStatuses(entries);
   const { index, pathShare, isQuizInSight } = position;
-  const openQuestions = data.quiz.map((question) => getStanding(progress, question).open !== undefined);
+  const openQuestions = useStandings(slug, data.quiz).map(({ open }) => open !== undefined);
   const isAnswering = isQuizInSight && openQuestions.includes(true);
   const tasks = entries.map(({ kind }, i) => ({ kind, status: statuses[i] }));
   const timeLeft =

@@ -1,7 +1,7 @@
 /** How a quiz asks a question: once, and after each miss again, until the answer is right. */
 
 import { getTwinQuestion } from '#/course/grading/choices';
-import { getQuestionState, type QuestionState } from '#/course/grading/question-state';
+import { getQuestionState } from '#/course/grading/question-state';
 import type { Question } from '#/course/schema/quiz';
 import { getOwn, type LessonProgress, type QuestionProgress } from '#/web/progress/progress';
 import { getQuestionProgress, saveRetry } from '#/web/progress/question-progress';
@@ -13,7 +13,8 @@ export interface Turn {
   readonly asked: Question;
   /** 0 for the first turn, which is the only one that counts for scores and reviews. */
   readonly round: number;
-  readonly state: QuestionState;
+  /** Of the prompt that was answered last, which may be the twin's. */
+  readonly lastPromptId: string | undefined;
   readonly hints: number;
   /** Null until the turn is answered. */
   readonly isCorrect: boolean | null;
@@ -32,7 +33,7 @@ function getFirstAsked({ questions, firstAnswers, credits }: LessonProgress, que
 }
 
 /** A retry asks the case whose answer wasn't shown last, and has no second try. */
-function getRetry(progress: LessonProgress, { question, round, state }: Turn): Question {
+function getRetry(progress: LessonProgress, { question, round, lastPromptId }: Turn): Question {
   const toRetry = (version: Question): Question => ({
     ...version,
     id: getRetryId(version.id, round + 1),
@@ -50,7 +51,7 @@ function getRetry(progress: LessonProgress, { question, round, state }: Turn): Q
         Number(getQuestionProgress(progress, b.id).isFinished) -
         Number(getQuestionProgress(progress, a.id).isFinished),
     );
-  return saved ?? (state.attempts.at(-1)?.prompt.id.startsWith(twin.id) ? original : twinRetry);
+  return saved ?? (lastPromptId?.startsWith(twin.id) ? original : twinRetry);
 }
 
 /** Returns a question's first turn, and one more for each miss. So the last one is right, or not answered yet. */
@@ -59,7 +60,7 @@ function listTurns(progress: LessonProgress, question: Question): readonly [Turn
     const { responses, hints } = getQuestionProgress(progress, asked.id);
     const state = getQuestionState(asked, responses);
     const isCorrect = state.isAnswered ? state.isFirstAttemptCorrect : null;
-    return { question, asked, round, state, hints, isCorrect };
+    return { question, asked, round, lastPromptId: state.attempts.at(-1)?.prompt.id, hints, isCorrect };
   }
   let turn = createTurn(getFirstAsked(progress, question), 0);
   const turns: [Turn, ...Turn[]] = [turn];
