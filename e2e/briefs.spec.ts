@@ -103,7 +103,8 @@ test.describe('on a phone', () => {
     await expect(getByPart(page, 'design-stage')).toBeInViewport({ ratio: 0.99 });
     await expect(getByPart(page, 'step-number').filter({ visible: true })).toHaveCount(9);
     await expect(getByPart(page, 'headline')).toHaveCount(0);
-    await button(page, 'Play').tap();
+    // A second tap so soon would count as half of a double tap.
+    await button(page, 'Play').press('Enter');
     await expect(page.getByText('Hey, that’s my pizza')).toBeInViewport();
     for (const part of ['headline', 'design-stage'])
       await expect(getByPart(page, part)).toBeInViewport({ ratio: 0.99 });

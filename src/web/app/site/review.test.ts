@@ -102,8 +102,10 @@ test('Test me mixes the selected topics without hints, and counts nothing that w
 test('a test that was left can be continued', async () => {
   await openSite('/practice/');
   for (const label of document.querySelectorAll('label')) if (label.textContent === 'Consensus') click(label);
-  await clickWhenReady('Test me on', 'Skip');
-  await visit('/practice/');
+  await clickWhenReady('Test me on');
+  await expect.poll(readTitle).toBe('Test me: 1 of 15');
+  clickButtons('Skip');
+  history.back();
   await clickWhenReady('Continue Test me: 2 of 15');
   await expect.poll(readTitle).toBe('Test me: 2 of 15');
 });

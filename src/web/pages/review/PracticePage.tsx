@@ -82,7 +82,7 @@ export function PracticePage() {
   const progress = loadedProgress ?? emptyProgress;
   const { path, navigate } = useRouteContext();
   const toast = useToast();
-  const { session, isActive, start, change } = useSession();
+  const { session, isActive, start, restore, change } = useSession();
   const [selected, setSelected] = useState<readonly string[]>([]);
   const [isLoading, setIsLoading] = useState(false);
   const isInSession = useSearch() === SESSION_QUERY && countSteps(session) > 0;
@@ -93,6 +93,15 @@ export function PracticePage() {
   if (isInSession) return <SessionResult session={session} progress={progress} onRetry={start} />;
 
   const open = (plan: SessionPlan) => navigate(`/${path}${SESSION_QUERY}`, () => start(plan));
+
+  const resume = lastSession.index < countSteps(lastSession) && (
+    <Button
+      className={styles.resume}
+      onClick={() => navigate(`/${path}${SESSION_QUERY}`, () => restore(lastSession))}
+    >
+      {`Continue ${SESSION_TITLES[lastSession.mode]}: ${lastSession.index + 1} of ${countSteps(lastSession)}`}
+    </Button>
+  );
 
   async function startTestMe(slugs: readonly string[]): Promise<void> {
     const { pathname } = location;
@@ -117,14 +126,7 @@ export function PracticePage() {
       <noscript>
         <p>Practice needs JavaScript. You can read the lessons without it.</p>
       </noscript>
-      {lastSession.index < countSteps(lastSession) && (
-        <Button
-          className={styles.resume}
-          onClick={() => navigate(`/${path}${SESSION_QUERY}`, () => change(lastSession))}
-        >
-          {`Continue ${SESSION_TITLES[lastSession.mode]}: ${lastSession.index + 1} of ${countSteps(lastSession)}`}
-        </Button>
-      )}
+      {resume}
       <WhatNext
         progress={loadedProgress}
         isLoading={isLoading}
@@ -145,6 +147,7 @@ export function PracticePage() {
           onSelect={setSelected}
           isLoading={isLoading}
           onStart={() => void startTestMe(selected)}
+          resume={selected.length > 0 && resume}
         />
       </Section>
       <Section id="final-test" title="The final test" text="It covers the essential lessons.">

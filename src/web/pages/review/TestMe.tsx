@@ -1,7 +1,7 @@
 /** Shows the score of each topic and lesson, and lets the learner select those to be tested on. */
 
 import type { ListedLesson } from 'virtual:lessons';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { formatCount } from '#/engine/text';
 import { type Topic, topics } from '#/web/pages/course/course-outline';
 import { MISSING_TOPICS } from '#/web/pages/course/missing-topics';
@@ -70,8 +70,14 @@ function TopicRow({ topic, progress, selected, onSelect }: SelectionProps & { to
 export function TestMe({
   isLoading,
   onStart,
+  resume,
   ...props
-}: SelectionProps & { isLoading: boolean; onStart: () => void }) {
+}: SelectionProps & {
+  isLoading: boolean;
+  onStart: () => void;
+  /** The way back into a sitting, because Back returns to this place. */
+  resume: ReactNode;
+}) {
   const count = props.selected.length;
   const label = count > 0 ? `Test me on ${formatCount(count, 'lesson')}` : 'Select a topic to start';
   return (
@@ -83,6 +89,7 @@ export function TestMe({
           ))}
         </ul>
         <div className={styles.start} data-has-selection={count > 0 || undefined}>
+          {resume && <div>{resume}</div>}
           <Button variant="primary" isLarge unavailable={count === 0 || isLoading} onClick={onStart}>
             {isLoading ? 'Loading the questions…' : label}
           </Button>

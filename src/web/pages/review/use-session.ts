@@ -70,6 +70,7 @@ export function useSession() {
         index: 0,
       });
     },
+    restore: setSession,
     change(next: Session): void {
       flushSync(() => setSession(next));
       if (next.index < countSteps(next)) return;

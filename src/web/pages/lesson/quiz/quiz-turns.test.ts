@@ -3,7 +3,7 @@ import { getQuestionState } from '#/course/grading/question-state';
 import { neitherLesson } from '#/course/neither-lesson.fixture';
 import type { Question } from '#/course/schema/quiz';
 import { emptyLessonProgress, type LessonProgress } from '#/web/progress/progress';
-import { saveResponses, saveRetry } from '#/web/progress/question-progress';
+import { getQuestionProgress, saveResponses, saveRetry } from '#/web/progress/question-progress';
 import { groupIdeas, scoreFirstAnswers } from './quiz-summary';
 import { getStanding, type Turn } from './quiz-turns';
 
@@ -17,7 +17,8 @@ function respond(
   hints = 0,
 ): LessonProgress {
   if (!turn) throw new Error('No turn is open.');
-  const { asked, round, state } = turn;
+  const { asked, round } = turn;
+  const state = getQuestionState(asked, getQuestionProgress(lesson, asked.id).responses);
   const earlier = state.attempts.map(({ response }) => response);
   const responses =
     state.prompt?.options
