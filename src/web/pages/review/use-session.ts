@@ -16,7 +16,7 @@ export interface SessionWork {
   readonly result: FirstAttemptResult | null;
 }
 
-export interface SelectedCase {
+interface SelectedCase {
   readonly drill: ListedDrill;
   readonly caseId: CaseId;
 }
