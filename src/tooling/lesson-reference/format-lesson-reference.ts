@@ -1,21 +1,24 @@
+/** The reference of a lesson's data: its files, the rules for questions, the builders and every schema. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { clockNames } from '#/course/question-clocks';
 import { objectNames } from '#/engine/checkers';
 import { measureNames } from '#/engine/metrics/measures';
 import { VERBS } from '#/engine/sim';
-import { clockNames } from './question-clocks';
-import { generateSchemaReference } from './schema-reference.fixture';
+import { generateSchemaReference } from './generate-schema-reference';
 
-const SCHEMA_FOLDERS = ['schema', '../engine/scenario/schema'].map((folder) =>
-  join(import.meta.dirname, folder),
-);
+/** Where the reference is written, from the project's root. Its links are relative to this path. */
+export const LESSON_REFERENCE_PATH = '.cache/lesson-reference.md';
+
+const SOURCE_ROOT = join(import.meta.dirname, '../..');
+const SCHEMA_FOLDERS = ['course/schema', 'engine/scenario/schema'].map((folder) => join(SOURCE_ROOT, folder));
 
 const DESIGN_GUIDE = '../src/engine/designs/README.md';
 
 const INTRODUCTION = `# Lesson data reference
 
-Generated from the schemas. To update it, run \`npx vitest run src/course/schema-reference.test.ts -u\`.
+\`npm run lesson:reference\` generates this file from the schemas. Start with [Writing a lesson](../lessons/README.md).
 
 | File | Contents |
 |---|---|
@@ -23,10 +26,10 @@ Generated from the schemas. To update it, run \`npx vitest run src/course/schema
 | \`lesson.ts\` | [\`claims\`](#claim) and [\`quiz\`](#question); optionally \`finalQuestion\` and \`extraScenarios\` (see [lessonData](#lessondata)) |
 | \`puzzles.ts\` | Two to five required [puzzles](#puzzleschema) and any optional ones, as the default export ([guide](../src/course/puzzles/README.md)) |
 | \`playground.ts\` | The [playground](../src/course/playground/README.md), as the default export |
-| \`sandbox.ts\` | In a lesson without a playground: the [sandbox](#sandboxschema), as the default export ([guide](../src/course/puzzles/README.md#the-sandbox)) |
-| \`pictures.ts\` | The lesson’s [pictures](../src/course/pictures/README.md) and the checks of its [stills](../src/course/pictures/README.md#stills), as named exports |
-| \`lesson.mdx\` | The [front matter](#frontmatter), then prose and the [components](COMPONENTS.md) that place the puzzles |
-| \`tests/\` | Its [oracle and golden files](../src/README.md#a-lessons-tests) |
+| \`sandbox.ts\` | In a lesson without a playground: the [sandbox](#sandboxschema), as the default export ([guide](../src/course/puzzles/README.md)) |
+| \`pictures.ts\` | The lesson’s [pictures](../src/course/pictures/README.md) and the checks of its stills, as named exports |
+| \`lesson.mdx\` | The [front matter](#frontmatter), then prose and the [components](../lessons/COMPONENTS.md) that place the puzzles |
+| \`tests/\` | Its [oracle and golden files](../lessons/README.md#a-lessons-tests) |
 
 The checks of a picture or a still verify its caption; \`claims\` is for what else the text states, and may be empty.
 
@@ -34,12 +37,12 @@ The checks of a picture or a still verify its caption; \`claims\` is for what el
 
 The \`quiz\` has four to six questions on cases that the puzzles didn’t show, and at least two of them play on the stage. An essential lesson has at least five, and a \`finalQuestion\` for the final test. Review and Test me ask the questions too, so they must make sense outside the lesson. A question’s \`section\` is the heading, before the quiz, of the text that teaches its answer. The quiz’s result lists it as an idea that the learner knows, or should reread.
 
-Give a question a new id when its meaning, options, key or order of cases change, and list the old id in \`replaces\`: its mark then carries over, but an assignment asks it again. [neither](neither/lesson.ts) is the model. Check yours with \`npm run lab -- verify <slug>… --questions\`. It also scores blind strategies, such as “pick the worst outcome”, “repeat the revealed answer” and “the opposite of the last answer”. Over the course, none may be more than 15 points above chance. The stories’ worst outcomes count only in that strategy’s total.
+Give a question a new id when its meaning, options, key or order of cases change, and list the old id in \`replaces\`: its mark then carries over, but an assignment asks it again. [neither](../lessons/neither/lesson.ts) is the model. Check yours with \`npm run lab -- verify <slug>… --questions\`. It also scores blind strategies, such as “pick the worst outcome”, “repeat the revealed answer” and “the opposite of the last answer”. Over the course, none may be more than 15 points above chance. The stories’ worst outcomes count only in that strategy’s total.
 
 - \`ask.predict\` shows its run up to \`pauseBefore\`, and has three or four options. It plays on a stage that the lesson has taught (see \`scene\`), and its numbers are those on that stage, also while it waits. After a miss it offers the \`twin\`, if there is one. Review and a second pass through the quiz ask the twin alone, with the original’s name, first hint and \`reason\`, so these must fit both runs.
 - A twin is a new case in which the same wrong belief again gives a wrong answer. It has a stated \`difference\`, and three or four options of its own, each \`option(id, text, checks)\`. Its \`key\` may be the original’s outcome or another. Its run is never that of a \`rightIf\`, which is shown and not asked. If no good twin exists, have none. Rewriting or removing a twin needs no new question id, but don’t reuse an option’s id for another meaning.
 - The variant of a twin or a \`rightIf\` replaces the question’s, so repeat what stays, as in \`{ ...variants.retried, seed: 2 }\`. The two differ in one knob, one parameter, the seed, the rules, the script or the workload. If the stated difference takes several of these, list them in \`changes\`, which is also the third argument of \`rightIf\`. A script counts as one change, so check yourself that your words cover all of it.
-- \`ask.breakingPoint\` takes a function from a slider’s value to a variant. The slider goes \`from\` a safe value \`to\` a broken one, and the build runs each stop to check the \`key\`. Use numbers that the lesson hasn’t, and give enough of them to work the answer out. If it could only be guessed, ask something else. At most a quarter of the stops may be within the \`tolerance\`. [cap](cap/lesson.ts) has one.
+- \`ask.breakingPoint\` takes a function from a slider’s value to a variant. The slider goes \`from\` a safe value \`to\` a broken one, and the build runs each stop to check the \`key\`. Use numbers that the lesson hasn’t, and give enough of them to work the answer out. If it could only be guessed, ask something else. At most a quarter of the stops may be within the \`tolerance\`. [cap](../lessons/cap/lesson.ts) has one.
 - \`ask.transfer\` has an exhibit and exactly one right \`answer\`. A miss strikes that option and asks again, so its feedback must not reveal the key.
 - \`ask.possibilities\` states a situation, with an \`exhibit\` or a paused \`variant\`, and asks two or three yes/no questions, each a \`possibility\`. An item’s run is verified by its checks, or else by whether \`node\` can tell it from the question’s run.
 
@@ -108,14 +111,18 @@ function formatContents(markdown: string): string {
   return `## Contents\n\n${links.join(' · ')}`;
 }
 
-it('keeps lessons/DATA.md up to date', async () => {
+/**
+ * Returns the reference as Markdown.
+ * @throws If a schema uses a construct that the generator can't describe.
+ */
+export function formatLessonReference(): string {
   const sources = [
     ...SCHEMA_FOLDERS.flatMap((folder) =>
       readdirSync(folder)
         .filter((file) => file.endsWith('.ts'))
         .map((file) => join(folder, file)),
     ),
-    join(import.meta.dirname, '../cli/front-matter.ts'),
+    join(SOURCE_ROOT, 'cli/front-matter.ts'),
   ].map((path) => readFileSync(path, 'utf8'));
   const text = generateSchemaReference(
     sources,
@@ -133,54 +140,5 @@ it('keeps lessons/DATA.md up to date', async () => {
     },
   );
   const sections = `${AUTHORING_API}\n\n${text}`;
-  await expect(`${INTRODUCTION}\n\n${formatContents(sections)}\n\n${sections}\n`).toMatchFileSnapshot(
-    '../../lessons/DATA.md',
-  );
-});
-
-const exampleSchemaSource = `
-/** A cat, of any age. */
-const cat = z.strictObject({
-  /** The cat's name. */
-  name,
-  lives: z.optional(z.int().check(z.maximum(9))),
-});
-/** A short name. */
-const name = z.string();
-`;
-
-it('lists each field with its type and comment', () => {
-  expect(generateSchemaReference([exampleSchemaSource], ['cat'], {})).toBe(
-    [
-      '## cat',
-      'A cat, of any age.',
-      "- `name`: [name](#name). The cat's name.\n- `lives` (optional): a whole number, at most 9.",
-      '## name',
-      'A short name.',
-      'Text.',
-    ].join('\n\n'),
-  );
-});
-
-it('lists the alternatives in an object, with the limits that a helper sets', () => {
-  const source = `
-    const text = (max) => z.string().check(z.maxLength(max));
-    const byKind = { cat: z.strictObject({ name: text(12) }) };
-    const pet = z.union(Object.values(byKind));`;
-  expect(generateSchemaReference([source], ['pet'], {})).toContain('`name`: text, at most 12 characters.');
-});
-
-it('throws if two schemas would share a section', () => {
-  const sources = ['const id = z.int(), cat = z.array(id);', 'const id = z.string(), dog = z.array(id);'];
-  expect(() => generateSchemaReference(sources, ['cat', 'dog'], {})).toThrow('Two schemas are called id');
-});
-
-it('throws for constructs that it cannot describe', () => {
-  expect(() => generateSchemaReference(['const cat = z.cat();'], ['cat'], {})).toThrow(
-    'does not support z.cat',
-  );
-  expect(() => generateSchemaReference(['const cat = z.enum(names);'], ['cat'], {})).toThrow(
-    'cannot resolve names',
-  );
-  expect(() => generateSchemaReference(['const cat = z.array(dog);'], ['cat'], {})).toThrow('the schema dog');
-});
+  return `${INTRODUCTION}\n\n${formatContents(sections)}\n\n${sections}\n`;
+}
