@@ -93,7 +93,7 @@ export const claims = [];
 
 const charges = (length: number) => [{ node: 'payment', list: 'ledger', length }];
 
-/** Four to six questions on new cases. See lessons/DATA.md. */
+/** Four to six questions on new cases. See lessons/README.md. */
 export const quiz = [
   ask.predict('how-many', 'WRITE a short name', variants.retried, {
     question: 'WRITE a situation that the puzzles didn’t show, then one question.',

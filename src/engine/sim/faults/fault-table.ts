@@ -1,6 +1,6 @@
 /**
  * What each command means outside the simulator: how it is worded and, for a fault, how it ends and what its bar says.
- * The log, the timeline, the moves and the repair of a run all read this table. See "Adding a fault" in `src/README.md`.
+ * The log, the timeline, the moves and the repair of a run all read this table. To add a fault, see README.md.
  */
 
 import { formatDuration, formatList, formatTime } from '#/engine/text';

@@ -239,7 +239,7 @@ export function formatComponentReference(components: readonly ComponentDoc[] = c
   const preamble = [
     '# Lesson components',
     'Generated from `src/web/pages/lesson/component-reference.ts`. A test fails if this file is out of date; regenerate it with `npx vitest run src/web/pages/lesson/component-reference -u`.',
-    'A `lesson.mdx` file consists of prose and these components, and has no imports. Headings, lists, tables, code and links are plain Markdown. A page starts with the Opening and its Explanation. Each further section is a SetUp, a Puzzle and its Explanation, or a heading and its text. The outline shows those titles and headings from the start, so they must not give a puzzle’s answer away. Then come the Recap, the Playground or the Sandbox, the Quiz and the optional reading. [Adding a lesson](../src/README.md#adding-a-lesson) has an example.',
+    'A `lesson.mdx` file consists of prose and these components, and has no imports. Headings, lists, tables, code and links are plain Markdown. A page starts with the Opening and its Explanation. Each further section is a SetUp, a Puzzle and its Explanation, or a heading and its text. The outline shows those titles and headings from the start, so they must not give a puzzle’s answer away. Then come the Recap, the Playground or the Sandbox, the Quiz and the optional reading. [Writing a lesson](README.md) has the steps.',
   ];
   const sections = components.map(({ name, description, reads, props, example }) =>
     [
