@@ -1,4 +1,4 @@
-/** Checks that the example in `src/protocols/README.md` matches these fixtures exactly, and that it works. */
+/** Checks that the example of `src/protocols/README.md` works, and that the guide quotes it exactly. */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,9 +13,11 @@ import oneNote from './one-note.fixture';
 
 const readme = readFileSync(join(import.meta.dirname, '../../README.md'), 'utf8');
 
-it.each(['notes', 'one-note'])('appears verbatim in the README: %s', (file) => {
-  const text = readFileSync(join(import.meta.dirname, `${file}.fixture.ts`), 'utf8');
-  expect(readme).toContain(`\`\`\`ts\n${text}\`\`\`\n`);
+it('is quoted verbatim in the README', () => {
+  const source = readFileSync(join(import.meta.dirname, 'notes.fixture.ts'), 'utf8');
+  const excerpts = [...readme.matchAll(/^```ts\n(.+?)^```$/gms)].map(([, code = '']) => code);
+  expect(excerpts).not.toEqual([]);
+  for (const excerpt of excerpts) expect(source).toContain(excerpt);
 });
 
 const oneNoteScenario = scenario.parse(oneNote);
