@@ -22,10 +22,27 @@ type AuthoredCondition = Authored<Condition>;
 export const definePuzzles = (...puzzles: readonly (Authored<SimulatedPuzzle> | Brief)[]) =>
   puzzles as readonly Puzzle[];
 
-/** Types a lesson's sandbox, which is the default export of its `sandbox.ts`. */
+/**
+ * Types a lesson's sandbox, which is the default export of its `sandbox.ts`. No check can judge its words, so:
+ * - Word the two promises so broadly that every harmful run fails one. Use the spec's property where there is one, and
+ *   ask whether the harm is there, not how it came about.
+ * - Make each failure clear without the promise that it replaces.
+ * - Let each of the `reasons` stand alone, explain every failed promise, and tell late from never. It names a safeguard
+ *   only while that is on (see `now.params`), and any assumption that the fault has broken. If a run was lucky, it says
+ *   so first.
+ * - Draw whatever a round's sentences name, and what the learner aims at. A round without `start` opens at its result,
+ *   so its goal gives no order.
+ * - If a handle's winning range is too narrow, lengthen the fault, or shorten the axis with the round's own `timeline`.
+ *   A drop becomes a drag if you turn it into a short cut.
+ */
 export const defineSandbox = (sandbox: Authored<Sandbox>) => sandbox as Sandbox;
 
-/** Types the lanes that several puzzles share. */
+/**
+ * Types the lanes that several puzzles share.
+ * - A request to several nodes at once is drawn as one bundle, with its replies. Where two senders' bundles would
+ *   cross, give their nodes the same name in `lanes`, so that they share a lane.
+ * - If a bar shows a value, give the next value a bar too: "$100", then "$40".
+ */
 export const defineTimeline = (timeline: Authored<TimelineSpec>) => timeline;
 
 /** A text for the runs that meet all conditions: `say('Nora pays $20', run.counts('paid', 20))`. */

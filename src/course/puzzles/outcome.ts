@@ -23,7 +23,8 @@ export const formatCase = (
 });
 
 /**
- * Returns the first outcome that fits, or else the spec's own sentence.
+ * Returns the first outcome that fits, or else the spec's own sentence. Its status is then the spec's only if that is
+ * `violated`, so `puzzles.txt` can say `ok` where `results.txt` says `degraded` or `untested`.
  * @param hasFailed Whether the system did what the puzzle counts as a failure, which a spec may not promise to avoid.
  */
 export function findOutcome(cases: readonly OutcomeCase[], judge: Judge, hasFailed: boolean): PuzzleOutcome {
