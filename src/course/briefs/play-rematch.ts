@@ -1,4 +1,10 @@
-/** Plays the failure or race that a brief names in its `rematch`. Everything else happens one step after another. */
+/**
+ * Plays the failure or race that a brief names in its `rematch`. Everything else happens one step after another.
+ *
+ * The named user goes first, as far as the card. A `crash` strikes `after` it. In a `race`, the try pauses `before` it,
+ * until the other users have finished or wait for its lock. A `slow` try pauses there too, while its lease expires and
+ * a second try runs.
+ */
 
 import { applyMove, type Transition } from '#/engine/designs/apply-move';
 import { type Position, Referee } from '#/engine/designs/by-hand/referee';

@@ -1,4 +1,10 @@
-/** What the builder of a kind returns, and the options that all kinds share. */
+/**
+ * What the builder of a kind returns, and the options that all kinds share.
+ *
+ * A builder passes `definePicture` its controls and a `draw` function. `createControl('handle', …)` adds something to
+ * drag, and `createStepControl` steps through a run. To show all outcomes at once, loop over `positions` in `draw`. To
+ * compute in the browser, put the input in the frame, and the function in a module that imports no simulator.
+ */
 
 import type { Status } from '#/engine/results/result';
 import type { Authored, Variant } from '#/engine/scenario/builders/authored';
