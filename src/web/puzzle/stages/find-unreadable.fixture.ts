@@ -1,4 +1,10 @@
-/** The rules for a frame that stands still. They read the shapes that its SVG and its canvas paint. */
+/**
+ * The rules for a frame that stands still. They read the shapes that its SVG and its canvas paint.
+ * - Every text has a contrast of 4.5:1, in both themes.
+ * - No flag's line, balloon's tail or crack crosses a text, and no label or flag hides a cut.
+ * - A label is nearer to its message than to any other message or mark.
+ * - A message that the key moment's sentence names has a label, and so has a lost one.
+ */
 
 import { extent, least } from 'd3-array';
 import { clamp, findCrossing, getDistance, interpolate, move, type Segment } from '#/web/drawing/geometry';
