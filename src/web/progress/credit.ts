@@ -1,4 +1,8 @@
-/** The one rule for marks, which puzzles and questions share. */
+/**
+ * The one rule for marks, which puzzles and questions share. A question's hint, a wrong answer, Show me and giving up
+ * all give `revisit`. A puzzle's hints, failed designs and lost plays are free. Show me finishes a puzzle for its
+ * lesson, but saves no win, so it earns no point in an assignment.
+ */
 
 /** From worst to best. Both `revisit` and `unaided` are finished. */
 export const MARKS = ['open', 'revisit', 'unaided'] as const;
