@@ -134,7 +134,7 @@ const docs: ComponentDocs = {
     example: '<Checklist />',
   },
   Pitfalls: {
-    description: 'An incident in a real system, as the last thing before the quiz. Cite it under Sources.',
+    description: 'An incident in a real system, as the last section of the article. Cite it under Sources.',
     reads: [],
     props: { title: 'The system, the incident and its date.', children: 'What happened.' },
     example: '<Pitfalls title="Charged, and charged again: Twilio, 18 July 2013">\n\nProse.\n\n</Pitfalls>',
