@@ -49,7 +49,7 @@ async function finishQuestion(page: Page, question: Question): Promise<void> {
     const option = panel.locator(`[data-option="${ids.at(-1)}"]`);
     const offset = await measureOffset(option);
     await option.click();
-    await expect(button(panel, 'Skip to the result')).toHaveCount(0);
+    await expect(button(panel, 'Skip the animation')).toHaveCount(0);
     if (!isCorrect) await expect(panel).toHaveAttribute('data-tone', 'failure');
     await expect(getByPart(panel, 'feedback')).toBeInViewport({ ratio: 0.99 });
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(PHONE.width);

@@ -19,6 +19,8 @@ export const withOutage = (seconds: number): Variant => ({
   knobs: { phones: 25 },
   rules: bothWays('phones', 'service').map((link) => ({ ...link, rules: constantLatency(500 * ms) })),
   workload: [{ id: 'reconnect', at: 0, node: 'phones', op: { f: 'reconnect' } }],
-  params: { rejectsAll: seconds > 0 },
-  script: [{ at: seconds * second, command: set('rejectsAll', false) }],
+  script: [
+    { at: 0, command: set('rejectsAll', true) },
+    { at: seconds * second, command: set('rejectsAll', false) },
+  ],
 });

@@ -60,7 +60,7 @@ export const breakingPointGrader: QuestionGrader<BreakingPoint> = {
       Number(response) !== question.key &&
         `You said ${format(Number(response))}${isCorrect ? ', which is close enough' : ''}.`,
       !isCorrect && side.because,
-      `The first step of the slider that breaks is ${format(question.key)}.`,
+      `On this slider, the breaking point is ${format(question.key)}.`,
     ];
     return { isCorrect, feedback: sentences.filter(Boolean).join(' ') };
   },

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { runToEnd } from '#/engine/runs/finished-run';
 import type { NodeId } from '#/engine/sim';
+import { withOutage } from '../../../lessons/retries/scenario';
 import { getLessonScenario } from '../results/lesson-results.fixture';
 import type { Chart, DefendPuzzle } from '../schema/puzzle';
 import type { QuestionOf } from '../schema/quiz';
@@ -24,6 +25,11 @@ test('counts each wave by what became of its calls', () => {
   ]);
   expect(line.at(-1)).toEqual([10_500_000, 100]);
   expect(bands).toEqual([{ label: 'down', fromUs: 0, toUs: 2_000_000 }]);
+});
+
+test('shades an outage that a question’s run begins with', () => {
+  const run = runToEnd(puzzle.scenario, module, withOutage(6));
+  expect(getChartData(chart, run.history, 0).bands).toEqual([{ label: 'down', fromUs: 0, toUs: 6_000_000 }]);
 });
 
 test('leaves the band and the requests open in the middle of a run', () => {

@@ -87,6 +87,7 @@ function listLine({ line, stepUs }: Chart, history: RunHistory, metrics: Metrics
   return metrics ? listArrivals(line.node, metrics, startUs, stepUs) : [];
 }
 
+/** Commands that set the band's parameter begin and end a period in turn, so a run can't start inside one. */
 function listSettingPeriods({ band }: Chart, events: readonly HistoryEvent[]) {
   if (!band) return [];
   const sets = events.filter(

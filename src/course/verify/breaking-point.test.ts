@@ -40,7 +40,7 @@ it('explains a miss by its side, and takes no second answer', () => {
   const listFeedback = (...responses: string[]) =>
     getQuestionState(question, responses).attempts.map(({ feedback }) => feedback);
   expect(listFeedback('50', '140')).toEqual([
-    `You said 50 ms. ${safe.because} The first step of the slider that breaks is 140 ms.`,
+    `You said 50 ms. ${safe.because} On this slider, the breaking point is 140 ms.`,
   ]);
   expect(listFeedback('200')[0]).toContain(question.broken.because);
 });

@@ -106,7 +106,7 @@ test('a test that was left can be continued', async () => {
   await expect.poll(readTitle).toBe('Test me: 1 of 15');
   clickButtons('Skip');
   history.back();
-  await clickWhenReady('Continue Test me: 2 of 15');
+  await clickWhenReady('Continue your test: 2 of 15');
   await expect.poll(readTitle).toBe('Test me: 2 of 15');
 });
 

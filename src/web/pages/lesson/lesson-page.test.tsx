@@ -200,7 +200,7 @@ describe('Quiz', () => {
     const before = getSteps();
     choose('one');
     expect(getSteps()).toBe(before);
-    press('Skip to the result');
+    press('Skip the animation');
     expect(getButton(/^Question 1/).getAttribute('aria-label')).toMatch(/Right$/);
   });
 

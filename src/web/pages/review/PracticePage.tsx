@@ -14,7 +14,7 @@ import { Button, useToast } from '#/web/ui';
 import styles from './PracticePage.module.css';
 import { planTestMe, TEST_ME_LENGTH } from './plan-test-me';
 import { SessionResult } from './SessionResult';
-import { SESSION_TITLES, SessionView } from './SessionView';
+import { SessionView } from './SessionView';
 import { TestMe } from './TestMe';
 import { countSteps, type SessionPlan, useSession } from './use-session';
 import { WhatNext } from './WhatNext';
@@ -96,10 +96,11 @@ export function PracticePage() {
 
   const resume = lastSession.index < countSteps(lastSession) && (
     <Button
+      variant="primary"
       className={styles.resume}
       onClick={() => navigate(`/${path}${SESSION_QUERY}`, () => restore(lastSession))}
     >
-      {`Continue ${SESSION_TITLES[lastSession.mode]}: ${lastSession.index + 1} of ${countSteps(lastSession)}`}
+      {`Continue your ${lastSession.mode === 'review' ? 'review' : 'test'}: ${lastSession.index + 1} of ${countSteps(lastSession)}`}
     </Button>
   );
 

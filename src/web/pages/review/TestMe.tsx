@@ -90,7 +90,12 @@ export function TestMe({
         </ul>
         <div className={styles.start} data-has-selection={count > 0 || undefined}>
           {resume && <div>{resume}</div>}
-          <Button variant="primary" isLarge unavailable={count === 0 || isLoading} onClick={onStart}>
+          <Button
+            variant={resume ? 'plain' : 'primary'}
+            isLarge={!resume}
+            unavailable={count === 0 || isLoading}
+            onClick={onStart}
+          >
             {isLoading ? 'Loading the questions…' : label}
           </Button>
         </div>
