@@ -28,7 +28,7 @@ test('counts each wave by what became of its calls', () => {
 });
 
 test('shades an outage that a question’s run begins with', () => {
-  const run = runToEnd(puzzle.scenario, module, withOutage(6));
+  const run = runToEnd(getLessonScenario('retries'), module, withOutage(6));
   expect(getChartData(chart, run.history, 0).bands).toEqual([{ label: 'down', fromUs: 0, toUs: 6_000_000 }]);
 });
 
