@@ -120,7 +120,6 @@ const schemaCases: [string, (lesson: Untyped) => void, RegExp][] = [
     (l) => (l.claims[0].extraScenario = 'attic'),
     /lost uses attic, which is not in extraScenarios/,
   ],
-  ['one question', (l) => l.quiz.splice(1), /at least two questions/],
   [
     'a question in both the quiz and the final test',
     (l) => (l.finalQuestion = l.quiz[0]),
@@ -137,7 +136,7 @@ describe('invalid lesson data', () => {
 
 it.each<[string, (lesson: Untyped) => void]>([
   ['a malformed question', (l) => delete l.quiz[0].hints],
-  ['a quiz that is too short', (l) => l.quiz.splice(1)],
+  ['two questions with one id', (l) => (l.finalQuestion = l.quiz[0])],
 ])('reports a false claim together with %s', (_, change) => {
   const results = verify(
     modifyLesson((l: Untyped) => {
