@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { findLaneErrors } from '../results/lane-oracle.fixture';
-import { loadSandboxes } from './course-puzzles.fixture';
+import type { LivePuzzle } from '../schema/puzzle';
+import { loadCoursePuzzle, loadSandboxes } from './course-puzzles.fixture';
 import { findKeyMoment } from './key-moment';
 import { judgeTry, parseTry, readRunDiagram, setUpTry } from './live';
 import { getSandboxResult } from './sandbox';
@@ -15,8 +16,6 @@ async function play(lesson: string, ...ids: string[]) {
   const { lanes = [], bars = [], marks = [] } = readRunDiagram(sandbox, judge) ?? {};
   const moment = result.source?.keyMoment;
   return {
-    sandbox,
-    judge,
     result,
     marks,
     keyMoment: moment && findKeyMoment(moment, setUpTry(sandbox, module, moves), judge),
@@ -43,13 +42,14 @@ test('a lane names every plan that its phone keeps', async () => {
 });
 
 test('the lane oracle finds a bar that the stage contradicts', async () => {
-  const { sandbox, judge } = await play('linearizability');
-  const timeline = sandbox.timeline && {
-    ...sandbox.timeline,
-    bars: sandbox.timeline.bars.filter(({ label }) => label === 'off'),
+  const { puzzle, module } = await loadCoursePuzzle<LivePuzzle>('linearizability', 'expose-the-copy');
+  const judge = judgeTry(puzzle, module, []);
+  const timeline = puzzle.timeline && {
+    ...puzzle.timeline,
+    bars: puzzle.timeline.bars.filter(({ label }) => label === 'off'),
   };
-  expect(findLaneErrors('linearizability', sandbox, judge)).toEqual([]);
-  expect(findLaneErrors('linearizability', { ...sandbox, timeline }, judge)).toContain(
+  expect(findLaneErrors('linearizability', puzzle, judge)).toEqual([]);
+  expect(findLaneErrors('linearizability', { ...puzzle, timeline }, judge)).toContain(
     'The lane of B ends with “off”, which the stage contradicts.',
   );
 });

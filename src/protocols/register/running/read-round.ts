@@ -22,9 +22,15 @@ interface PeerReply {
   readonly obstacle: Obstacle | null;
 }
 
+/** Returns the kinds of the messages of a request's last exchange between replicas. */
+function getExchangeKinds(request: LoggedRequest): readonly [ask: string, reply: string] {
+  if (findMessage(request, 'forward')) return ['forward', 'answer'];
+  return findMessage(request, 'store') ? ['store', 'stored'] : ['query', 'value'];
+}
+
 /** Lists what became of each peer's reply in the round's last phase, up to the entry that ended the round. */
 export function listReplies(request: LoggedRequest, ending: Entry): PeerReply[] {
-  const [askKind, replyKind] = findMessage(request, 'store') ? ['store', 'stored'] : ['query', 'value'];
+  const [askKind, replyKind] = getExchangeKinds(request);
   const readMissing = (message: LoggedMessage): Obstacle | null => {
     if (!isDeliveredBefore(message, ending)) return readObstacle(message);
     return message.isIgnored ? 'overtaken' : null;

@@ -1,4 +1,4 @@
-/** What the oracles of the account and the prices share. */
+/** What the oracles of the account, the prices and the lamp share. */
 
 import { expect } from 'vitest';
 import { type Claim, parseMs, splitNames, type TracedMessage } from '#/engine/running/trace-oracle.fixture';
@@ -35,7 +35,7 @@ export function listFailureClaims(
   const names = '((?:New York|[A-Z]\\w*)(?: and (?:New York|[A-Z]\\w*))?)';
   return [
     [
-      new RegExp(`(?:Replica )?${names} gave up after (\\d+\\sms), because`),
+      new RegExp(`(?:Replica |Server )?${names} gave up after (\\d+\\sms), because`),
       (name, wait) => {
         expect(rejection?.from).toBe(getId(name));
         expect((Number(rejection?.at) - Number(request?.end?.at)) / 1000).toBe(parseMs(wait));
@@ -43,7 +43,7 @@ export function listFailureClaims(
     ],
     [new RegExp(`the links? to ${names} (?:was|were) cut`), expectFate('cut')],
     [new RegExp(`(?:a message|messages) to or from ${names} (?:was|were) lost`), expectFate('lost')],
-    [new RegExp(`(?:Replica )?${names} (?:was|were) down`), expectFate('receiver down')],
+    [new RegExp(`(?:Replica |Server )?${names} (?:was|were) down`), expectFate('receiver down')],
     [
       new RegExp(`the exchange with ${names} took longer than that`),
       (list) => {
@@ -52,7 +52,7 @@ export function listFailureClaims(
       },
     ],
     [
-      new RegExp(`(?:Replica )?${names} crashed before it could answer`),
+      new RegExp(`(?:Replica |Server )?${names} crashed before it could answer`),
       (name) => {
         expect(request?.fate).toBe('delivered');
         expect(messages.map(({ sent }) => sent.to)).not.toContain(request?.sent.from);
