@@ -1,26 +1,26 @@
 import { definePlayground } from '#/course/author';
-import { LAMP_DESIGNS, lamp } from '#/protocols/register/running/lamp';
+import { DIMMER_DESIGNS, dimmer } from '#/protocols/register/running/dimmer';
 
 export default definePlayground({
-  system: lamp,
+  system: dimmer,
   rows: [
     {
       id: 'own',
       label: 'Own copy',
       rule: 'Server A says “done” without waiting for B. Each server answers reads from its own copy.',
-      params: LAMP_DESIGNS.ownCopy,
+      params: DIMMER_DESIGNS.ownCopy,
     },
     {
       id: 'wait',
       label: 'A waits for B',
       rule: 'Server A says “done” only when B has the write too. Each server answers reads from its own copy.',
-      params: LAMP_DESIGNS.waitForB,
+      params: DIMMER_DESIGNS.waitForB,
     },
     {
       id: 'forward',
       label: 'B asks A',
       rule: 'Server A says “done” without waiting for B. Server B forwards every read to A.',
-      params: LAMP_DESIGNS.forward,
+      params: DIMMER_DESIGNS.forward,
     },
   ],
   sliders: ['delay', 'read'],

@@ -1,4 +1,4 @@
-/** What the oracles of the account, the prices and the lamp share. */
+/** What the oracles of the account, the prices and the dimmer share. */
 
 import { expect } from 'vitest';
 import { type Claim, parseMs, splitNames, type TracedMessage } from '#/engine/running/trace-oracle.fixture';

@@ -4,7 +4,7 @@ import type { Mark, NodePlace, Point, SceneRun, Token } from '#/engine/contracts
 import { asMessage } from '#/engine/contracts/selectors';
 import { createLossSlider, formatMs, setDelay } from '#/engine/running/network-sliders';
 import { type RunningSystem, STATUS_TONES } from '#/engine/running/running-system';
-import { constantLatency, link } from '#/engine/scenario/builders';
+import { constantLatency, defineScenario, link } from '#/engine/scenario/builders';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { capitalize } from '#/engine/text';
 import { ms } from '#/engine/units';
@@ -12,21 +12,33 @@ import { register } from '..';
 import { readCell } from '../cell';
 import lampScenario from '../scenarios/linearizability';
 import type { RegisterMessages } from '../types';
-import { createLampJudge, HOMES, type LampFacts, type LampTag, SERVERS } from './lamp-judge';
+import { createDimmerJudge, type DimmerFacts, type DimmerTag, HOMES, SERVERS } from './dimmer-judge';
 
 const TIMEOUT_MS = 300;
 /** Carol's read then ends at 100 ms. Bob starts only at odd tens, so that none of his events ties with another. */
 const CAROL_START_MS = 60;
 const SERVER_LINKS = [['A', 'B']] as const;
 
-export const LAMP_DESIGNS = {
+export const DIMMER_DESIGNS = {
   ownCopy: { policy: 'leader', followerReads: true },
   waitForB: { policy: 'quorum', writeQuorum: 2, readQuorum: 1, writeBack: false },
   // A server that forwards waits for twice its timeout.
   forward: { policy: 'leader', peerTimeoutUs: (TIMEOUT_MS / 2) * ms },
 } as const;
 
-function drawPerson(node: string, { people }: LampFacts, at: SceneRun['at']): Mark[] {
+const scenario = defineScenario({
+  ...lampScenario,
+  nodes: [...lampScenario.nodes, { id: 'carol', role: 'client', label: 'Carol' }],
+  links: [...lampScenario.links, link('carol', 'A', constantLatency(20 * ms))],
+  // A person waits for longer than a server does, and is done before the next turn.
+  params: { peerTimeoutUs: TIMEOUT_MS * ms, timeoutUs: 360 * ms, resendUs: 0 },
+  playbackUsPerSecond: 100 * ms,
+  workload: [],
+  script: [],
+  knobs: [],
+});
+
+function drawPerson(node: string, { people }: DimmerFacts, at: SceneRun['at']): Mark[] {
   const { status = null, text = '' } = people[node] ?? {};
   const name = capitalize(node);
   const mood = status === null || status === 'right' ? 'calm' : 'annoyed';
@@ -37,7 +49,7 @@ function drawPerson(node: string, { people }: LampFacts, at: SceneRun['at']): Ma
   ];
 }
 
-function drawServer(node: string, { copies }: LampFacts, at: SceneRun['at']): Mark[] {
+function drawServer(node: string, { copies }: DimmerFacts, at: SceneRun['at']): Mark[] {
   const value = copies[node] ?? 0;
   const isOld = value < (copies.A ?? 0);
   const tone = isOld ? 'waiting' : 'stored';
@@ -63,7 +75,7 @@ function drawMessage(message: Parameters<RunningSystem['scene']['drawMessage']>[
 const placePerson = (at: Point): NodePlace => ({ at, shape: 'none', size: [42, 42] });
 const placeServer = (at: Point): NodePlace => ({ at, shape: 'database', size: [100, 52] });
 
-export const lamp: RunningSystem<LampFacts, LampTag> = {
+export const dimmer: RunningSystem<DimmerFacts, DimmerTag> = {
   module: {
     ...register,
     protocol: {
@@ -72,17 +84,7 @@ export const lamp: RunningSystem<LampFacts, LampTag> = {
     },
     choices: { policy: ['leader', 'quorum'] },
   },
-  scenario: {
-    ...lampScenario,
-    nodes: [...lampScenario.nodes, { id: 'carol', role: 'client', label: 'Carol' }],
-    links: [...lampScenario.links, link('carol', 'A', constantLatency(20 * ms))],
-    // A person waits for longer than a server does, and is done before the next turn.
-    params: { peerTimeoutUs: TIMEOUT_MS * ms, timeoutUs: 360 * ms, resendUs: 0 },
-    playbackUsPerSecond: 100 * ms,
-    workload: [],
-    script: [],
-    knobs: [],
-  } as Scenario,
+  scenario: scenario as Scenario,
   scene: {
     size: [360, 216],
     place: () => ({
@@ -139,5 +141,5 @@ export const lamp: RunningSystem<LampFacts, LampTag> = {
   },
   crashable: { A: [-50, -28], B: [38, -36] },
   cuttable: SERVER_LINKS,
-  createJudge: (_, report) => createLampJudge(report),
+  createJudge: (_, report) => createDimmerJudge(report),
 };

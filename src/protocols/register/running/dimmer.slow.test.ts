@@ -17,14 +17,14 @@ import { type Entry, extractOperations, type OperationRecord } from '#/engine/si
 import { ms } from '#/engine/units';
 import { readCell } from '../cell';
 import type { RegisterMessages } from '../types';
-import { LAMP_DESIGNS, lamp } from './lamp';
+import { DIMMER_DESIGNS, dimmer } from './dimmer';
 import { listFailureClaims, readCopy } from './trace-oracle.fixture';
 
-const DESIGNS = Object.values(LAMP_DESIGNS).map((params) => ({ params }));
+const DESIGNS = Object.values(DIMMER_DESIGNS).map((params) => ({ params }));
 
 /** @param steps A number waits for that many milliseconds. */
 function play(...steps: (Change | number)[]) {
-  const recording = recordSession(lamp, DESIGNS);
+  const recording = recordSession(dimmer, DESIGNS);
   for (const step of steps) {
     if (typeof step === 'number') recording.wait(step * ms);
     else recording.session.apply(step);
@@ -53,7 +53,7 @@ const lateWrite = play(
   1000,
 );
 const longCut = play(500, cut, 8000, crash('A'), 8000, { type: 'repair' }, 1000);
-const plays = [lateWrite, longCut, ...range(48).map((seed) => playRandomly(lamp, DESIGNS, seed))];
+const plays = [lateWrite, longCut, ...range(48).map((seed) => playRandomly(dimmer, DESIGNS, seed))];
 const allRuns = plays.flatMap(({ runs }) => runs);
 
 const isAnsweredRead = ({ f, outcome }: OperationRecord) => f === 'read' && outcome === 'ok';
@@ -78,7 +78,7 @@ function isLinearizable(history: readonly OperationRecord[]): boolean {
   return verdict === 'ok';
 }
 
-describe('the judge of the lamp', () => {
+describe('the judge of the dimmer', () => {
   it('calls a read wrong exactly if the checker rejects it together with the reads allowed before it', () => {
     let wrongCount = 0;
     for (const { trace, outcomes } of allRuns) {
@@ -240,7 +240,7 @@ function listClaims({ trace, history, messages }: Evidence, op: OperationRecord,
   ];
 }
 
-describe('the explanations of the lamp', () => {
+describe('the explanations of the dimmer', () => {
   it('say only what the raw trace shows, at once and later, and show what a goal asks for', () => {
     const seen = new Set<string>();
     const known = new Set<string>();
@@ -266,4 +266,4 @@ describe('the explanations of the lamp', () => {
 });
 
 it('says that the timeout is crossed exactly where the delay makes a request fail', () =>
-  checkLimit(lamp, DESIGNS, 'delay'));
+  checkLimit(dimmer, DESIGNS, 'delay'));

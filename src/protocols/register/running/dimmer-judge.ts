@@ -13,7 +13,7 @@ import type { Outcome, RunningJudge, Status } from '#/engine/running/running-sys
 import type { EntryOf } from '#/engine/sim';
 import { type Cell, readCell } from '../cell';
 import type { RegisterMessages } from '../types';
-import { explainRequest, type Proof, type ReadVerdict } from './explain-lamp';
+import { explainRequest, type Proof, type ReadVerdict } from './explain-dimmer';
 import {
   type Completion,
   findMessage,
@@ -32,9 +32,9 @@ const KEPT_VALUES = 8;
  * `overtaken`: it is allowed, although a newer write was confirmed before it ended.
  * `needless error`: its server sent an error, although its copy was up to date when the read arrived.
  */
-export type LampTag = Status | 'back despite done' | 'overtaken' | 'needless error';
+export type DimmerTag = Status | 'back despite done' | 'overtaken' | 'needless error';
 
-export interface LampFacts {
+export interface DimmerFacts {
   readonly copies: Readonly<Record<string, number>>;
   /** Each person's latest request. The status is null while they wait. */
   readonly people: Readonly<Record<string, { readonly status: Status | null; readonly text: string }>>;
@@ -57,14 +57,14 @@ interface Progress {
   /** Of the value that it wrote, or that a server answered it with. */
   history?: ValueHistory;
   /** The copies when it reached its server. */
-  copies?: LampFacts['copies'];
+  copies?: DimmerFacts['copies'];
 }
 
 const toProof = ({ value, write, firstToEnd }: ValueHistory): Proof | undefined =>
   write && firstToEnd ? { value, write, request: firstToEnd } : undefined;
 
-function listReadTags(request: LoggedRequest, { conflict, confirmed, copies }: ReadVerdict): LampTag[] {
-  const tags: LampTag[] = [];
+function listReadTags(request: LoggedRequest, { conflict, confirmed, copies }: ReadVerdict): DimmerTag[] {
+  const tags: DimmerTag[] = [];
   if (conflict?.request.f === 'read' && conflict.write.completion?.outcome === 'ok')
     tags.push('back despite done');
   if (confirmed && !conflict) tags.push('overtaken');
@@ -72,7 +72,7 @@ function listReadTags(request: LoggedRequest, { conflict, confirmed, copies }: R
   return tags;
 }
 
-export function createLampJudge(report: (outcome: Outcome<LampTag>) => void): RunningJudge<LampFacts> {
+export function createDimmerJudge(report: (outcome: Outcome<DimmerTag>) => void): RunningJudge<DimmerFacts> {
   const log = new RequestLog(SERVERS, HOMES, 0);
   const progress = new WeakMap<LoggedRequest, Progress>();
   /** The values that a server has or may still get, oldest first. */
@@ -80,7 +80,7 @@ export function createLampJudge(report: (outcome: Outcome<LampTag>) => void): Ru
   /** The values of the allowed requests that ended last. */
   let ended: ValueHistory[] = [];
   let confirmed: LoggedRequest | undefined;
-  let people: LampFacts['people'] = {};
+  let people: DimmerFacts['people'] = {};
 
   const getCopy = (server: string) => Number(readCell(log.cells[server] as Cell));
   const getCopies = () => ({ A: getCopy('A'), B: getCopy('B') });
