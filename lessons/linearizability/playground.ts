@@ -12,7 +12,7 @@ export default definePlayground({
     },
     {
       id: 'wait',
-      label: 'A waits for B',
+      label: 'Wait for B',
       rule: 'Server A says “done” only when B has the write too. Each server answers reads from its own copy.',
       params: DIMMER_DESIGNS.waitForB,
     },
@@ -26,13 +26,13 @@ export default definePlayground({
   sliders: ['delay', 'read'],
   meters: [
     { type: 'wrong', label: 'impossible' },
-    { type: 'wait', label: 'Alice waits', clients: 'Alice' },
-    { type: 'wait', label: 'Bob waits', clients: 'Bob' },
+    { type: 'gauge', label: 'Alice waited', gauge: 'write' },
+    { type: 'gauge', label: 'Bob waited', gauge: 'read' },
   ],
   goals: [
     {
       id: 'back-despite-done',
-      text: 'In “A waits for B”, make Bob miss a value that Carol has already read. Alice’s write must still succeed.',
+      text: 'In “Wait for B”, make Bob miss a value that Carol has already read. Alice’s write must still succeed.',
       hint: 'Slow the update down until Bob’s read reaches B first, but stay under the timeout. Try a delay of 120 ms.',
       conclusion: 'Waiting for B delays only “done”. Carol can still read a write before B has it.',
       needs: [{ row: 'wait', node: 'bob', tag: 'back despite done' }],

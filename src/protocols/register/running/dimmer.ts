@@ -3,7 +3,7 @@
 import type { Mark, NodePlace, Point, SceneRun, Token } from '#/engine/contracts';
 import { asMessage } from '#/engine/contracts/selectors';
 import { createLossSlider, formatMs, setDelay } from '#/engine/running/network-sliders';
-import { type RunningSystem, STATUS_TONES } from '#/engine/running/running-system';
+import { type Reading, type RunningSystem, STATUS_TONES } from '#/engine/running/running-system';
 import { constantLatency, defineScenario, link } from '#/engine/scenario/builders';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { capitalize } from '#/engine/text';
@@ -44,7 +44,14 @@ function drawPerson(node: string, { people }: DimmerFacts, at: SceneRun['at']): 
   const mood = status === null || status === 'right' ? 'calm' : 'annoyed';
   return [
     { type: 'text', node, at: at(node, 0, -52), text: name, size: 15 },
-    { type: 'text', node, at: at(node, 0, -34), text, size: 15, tone: STATUS_TONES[status ?? 'right'] },
+    {
+      type: 'text',
+      node,
+      at: at(node, 0, -34),
+      text,
+      size: 15,
+      tone: status ? STATUS_TONES[status] : 'plain',
+    },
     { type: 'person', node, at: at(node), name, mood, size: 46 },
   ];
 }
@@ -71,6 +78,13 @@ function drawMessage(message: Parameters<RunningSystem['scene']['drawMessage']>[
   if (kind === 'rejection') return { text: 'error', tone: 'waiting', size: 14 };
   return { text: kind === 'write' ? `write ${body.value}` : 'read', size: 14 };
 }
+
+const createWaitGauge = (node: string) => ({
+  read({ waitsMs }: DimmerFacts): Reading {
+    const value = waitsMs[node] ?? null;
+    return { value, text: value === null ? '–' : formatMs(value), tone: 'plain' };
+  },
+});
 
 const placePerson = (at: Point): NodePlace => ({ at, shape: 'none', size: [42, 42] });
 const placeServer = (at: Point): NodePlace => ({ at, shape: 'database', size: [100, 52] });
@@ -104,7 +118,7 @@ export const dimmer: RunningSystem<DimmerFacts, DimmerTag> = {
   clientGroups: Object.keys(HOMES).map((node) => ({ label: capitalize(node), nodes: [node] })),
   statusNames: { right: 'allowed', error: 'no value', unknown: 'unknown result', wrong: 'impossible' },
   gapUs: 400 * ms,
-  recentCount: 2,
+  recentCount: 1,
   getRequests: (index, { read = 0 }) =>
     [
       { node: 'alice', op: { f: 'write', value: index + 1 }, afterUs: 0 },
@@ -112,7 +126,7 @@ export const dimmer: RunningSystem<DimmerFacts, DimmerTag> = {
       { node: 'bob', op: { f: 'read' }, afterUs: read * ms },
     ].sort((a, b) => a.afterUs - b.afterUs),
   actions: {},
-  gauges: {},
+  gauges: { write: createWaitGauge('alice'), read: createWaitGauge('bob') },
   sliders: {
     delay: {
       label: 'A–B delay',
