@@ -26,8 +26,8 @@ export default definePlayground({
   sliders: ['delay', 'read'],
   meters: [
     { type: 'wrong', label: 'impossible' },
-    { type: 'gauge', label: 'Alice waited', gauge: 'write' },
-    { type: 'gauge', label: 'Bob waited', gauge: 'read' },
+    { type: 'gauge', label: 'Alice', gauge: 'write' },
+    { type: 'gauge', label: 'Bob', gauge: 'read' },
   ],
   goals: [
     {
