@@ -1,4 +1,4 @@
-/** The shop of the Live puzzles and the sandbox, and what they ask about its runs. */
+/** The shop of the Live puzzles, and what they ask about its runs. */
 
 import { adapt, keyMoment, ms, not, now, run } from '#/course/author';
 import scenario from './scenario';
@@ -30,7 +30,6 @@ export const saving = (number: number) => ({ type: 'persisted', key: 'orders', c
 export const telling = (number: number) => ({ type: 'sent', kind: 'ship', contains: number }) as const;
 export const shipping = (number: number) =>
   ({ type: 'persisted', key: 'parcels', contains: number }) as const;
-export const arrival = (number: number) => ({ type: 'delivered', kind: 'ship', contains: number }) as const;
 export const shopCrash = { type: 'crashed', node: 'shop' } as const;
 export const shopRestart = { type: 'restarted', node: 'shop' } as const;
 

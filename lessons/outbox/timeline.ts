@@ -1,16 +1,5 @@
-import { defineTimeline, ms, not, now, run } from '#/course/author';
-import {
-  arrival,
-  CUSTOMERS,
-  hasExtra,
-  hasOutbox,
-  hasParcel,
-  isSaved,
-  saving,
-  shipping,
-  shopCrash,
-  telling,
-} from './shop';
+import { defineTimeline, ms, not, run } from '#/course/author';
+import { CUSTOMERS, hasExtra, hasOutbox, isSaved, saving, shipping, shopCrash, telling } from './shop';
 
 /**
  * Shows where “ship it” is kept after the order's save: only in memory, where a crash ends it, or in the outbox until it
@@ -52,17 +41,6 @@ export default function createTimeline(orderNumber: number, untilMs: number) {
         when: [isSaved(number), run.has(telling(number), 0), run.has(shopCrash, 1), not(hasOutbox)],
       },
       { on: shipping(number), label: 'again', tone: 'harm', when: [hasExtra] },
-      {
-        on: { ...arrival(number), nth: 2 },
-        label: 'ignores',
-        when: [now.params({ deduplicates: true })],
-      },
-      {
-        on: arrival(number),
-        label: `ignores ${name}`,
-        tone: 'harm',
-        when: [not(hasParcel(number))],
-      },
     ]),
   });
 }

@@ -34,11 +34,11 @@ function isInterrupted(run: SceneRun): boolean {
   );
 }
 
+const isBetweenSteps = (run: SceneRun): boolean =>
+  getShop(run)?.timers.some(({ name }) => name.startsWith(NOTIFY_TIMER)) ?? false;
+
 /** Draws the shop's program. Between its steps, or after a crash there, it shows which step ran, and doesn't fade. */
-function drawSteps(run: SceneRun): Mark[] {
-  const { at, view } = run;
-  const isHalfDone =
-    isInterrupted(run) || getShop(run)?.timers.some(({ name }) => name.startsWith(NOTIFY_TIMER));
+function drawSteps({ at, view }: SceneRun, isHalfDone: boolean): Mark[] {
   return STEPS[getRunParams<CheckoutParams>(view).notification].map((text, i): Mark => {
     const step = {
       type: 'token',
@@ -53,6 +53,34 @@ function drawSteps(run: SceneRun): Mark[] {
       : { ...box, tone: 'waiting', look: 'ghost', alt: `not done: ${text}` };
   });
 }
+
+export const placeShopNodes = (shopX: number): ReturnType<Scene['place']> => ({
+  customers: { at: [26, 54], shape: 'circle', size: [46, 46] },
+  shop: { at: [shopX, 54], shape: 'box', size: [120, 82] },
+  warehouse: { at: [354, 54], shape: 'circle', size: [46, 46] },
+});
+
+/** @param isHalfDone Whether the shop has taken only the first of its two steps for an order. */
+export const drawShopNodes = (run: SceneRun, isHalfDone: boolean): Mark[] => [
+  { type: 'glyph', node: 'customers', at: run.at('customers'), glyph: 'phone', size: 30 },
+  {
+    type: 'text',
+    node: 'customers',
+    at: run.at('customers', 16, 36),
+    text: run.getName('customers'),
+    size: 15,
+  },
+  { type: 'text', node: 'shop', at: run.at('shop', 0, -24), text: run.getName('shop') },
+  { type: 'glyph', node: 'warehouse', at: run.at('warehouse'), glyph: 'lamp-on', size: 30 },
+  {
+    type: 'text',
+    node: 'warehouse',
+    at: run.at('warehouse', -18, 36),
+    text: run.getName('warehouse'),
+    size: 15,
+  },
+  ...drawSteps(run, isHalfDone),
+];
 
 const COLUMNS = { customers: 19, shop: 156, warehouse: 284 };
 type Column = keyof typeof COLUMNS;
@@ -183,31 +211,10 @@ const createScene = (lineYs: readonly number[], height: number): Scene => ({
   size: [380, height],
   maxBend: 8,
 
-  place: () => ({
-    customers: { at: [26, 54], shape: 'circle', size: [46, 46] },
-    shop: { at: [190, 54], shape: 'box', size: [120, 82] },
-    warehouse: { at: [354, 54], shape: 'circle', size: [46, 46] },
-  }),
+  place: () => placeShopNodes(190),
 
   draw: (run) => [
-    { type: 'glyph', node: 'customers', at: run.at('customers'), glyph: 'phone', size: 30 },
-    {
-      type: 'text',
-      node: 'customers',
-      at: run.at('customers', 16, 36),
-      text: run.getName('customers'),
-      size: 15,
-    },
-    { type: 'text', node: 'shop', at: run.at('shop', 0, -24), text: run.getName('shop') },
-    { type: 'glyph', node: 'warehouse', at: run.at('warehouse'), glyph: 'lamp-on', size: 30 },
-    {
-      type: 'text',
-      node: 'warehouse',
-      at: run.at('warehouse', -18, 36),
-      text: run.getName('warehouse'),
-      size: 15,
-    },
-    ...drawSteps(run),
+    ...drawShopNodes(run, isInterrupted(run) || isBetweenSteps(run)),
     ...drawOrderNumbers(run, lineYs),
     ...lineYs.flatMap((y, i) => drawLine(run, getCustomerName(i + 1), i, y)),
   ],

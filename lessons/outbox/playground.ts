@@ -1,0 +1,77 @@
+import { definePlayground } from '#/course/author';
+import { parcels } from '#/protocols/checkout/running/parcels';
+
+export default definePlayground({
+  system: parcels,
+  rows: [
+    {
+      id: 'once',
+      label: 'Send once',
+      rule: 'The shop saves the order, and then sends “ship”. It never repeats it.',
+      params: {},
+    },
+    {
+      id: 'retry',
+      label: 'Retry',
+      rule: 'The shop keeps “ship” in memory, and repeats it until it is confirmed.',
+      params: { retries: true },
+    },
+    {
+      id: 'outbox',
+      label: 'Outbox',
+      rule: 'The shop saves “ship” with the order, and repeats it until it is confirmed.',
+      params: { notification: 'outbox' },
+    },
+    {
+      id: 'ids',
+      label: 'Outbox + IDs',
+      rule: 'The shop has an outbox, and the warehouse ignores an ID that it knows.',
+      params: { notification: 'outbox', deduplicates: true },
+    },
+  ],
+  sliders: ['loss', 'delay'],
+  meters: [
+    { type: 'gauge', gauge: 'lost', label: 'lost' },
+    { type: 'gauge', gauge: 'extra', label: 'extra' },
+    { type: 'gauge', gauge: 'waiting', label: 'waiting' },
+  ],
+  goals: [
+    {
+      id: 'worse-than-once',
+      text: 'Make “Outbox” do worse than “Send once”. Lose no message, and crash nothing.',
+      hint: 'The shop repeats “ship” after 500 ms. Raise the delay, until “confirm” takes longer than that.',
+      conclusion: 'A slow link is enough: the shop can’t tell a late “confirm” from a lost one.',
+      needs: [
+        { row: 'outbox', tag: 'impatient' },
+        { row: 'once', tag: 'right', isSameRequest: true },
+      ],
+      solution: [{ type: 'set', slider: 'delay', value: 360 }],
+    },
+    {
+      id: 'three-in-one-crash',
+      text: '“Retry” survives lost messages without an outbox. Make it lose three orders in one crash.',
+      hint: 'Cut the link to the warehouse. When four orders are in memory, crash the shop.',
+      conclusion: 'The longer messages wait in memory, the more of them one crash can erase.',
+      needs: [{ row: 'retry', tag: 'mass-loss' }],
+      solution: [{ type: 'cut', link: 'shop-warehouse' }, 4, { type: 'crash', node: 'shop' }],
+    },
+    {
+      id: 'only-with-ids',
+      text: 'Make three shops get the same order wrong, while “Outbox + IDs” sends exactly one lamp.',
+      hint: 'Raise the delay, so that retries send extra lamps. Then cut the link for one order, and heal it.',
+      conclusion: 'With an outbox and IDs, this order got exactly one lamp. The price: it left late.',
+      needs: [
+        { row: 'ids', tag: 'late' },
+        { row: 'once', tag: 'wrong', isSameRequest: true },
+        { row: 'retry', tag: 'wrong', isSameRequest: true },
+        { row: 'outbox', tag: 'wrong', isSameRequest: true },
+      ],
+      solution: [
+        { type: 'set', slider: 'delay', value: 360 },
+        { type: 'cut', link: 'shop-warehouse' },
+        1,
+        { type: 'heal', link: 'shop-warehouse' },
+      ],
+    },
+  ],
+});

@@ -1,0 +1,144 @@
+/** Says what became of an order, from its own messages and the crash that it met. */
+
+import type { Explanation } from '#/engine/running/running-system';
+import type { EntryOf, Micros } from '#/engine/sim';
+import { formatDuration } from '#/engine/text';
+import { hasOutbox, MAX_UNCONFIRMED, type ParcelParams, repeatsMessages } from './roles';
+
+export interface Flight {
+  readonly sent: EntryOf<'sent'>;
+  end?: EntryOf<'delivered' | 'dropped'>;
+  /** The confirmation of a “ship”, or the rejection of an order. */
+  reply?: Flight;
+  /** For a “ship”: the shop's latest crash since it saved the order. */
+  readonly crash?: Crash | undefined;
+}
+
+export interface Crash {
+  readonly at: Micros;
+  /** The orders whose message it erased. */
+  readonly erased: readonly TrackedOrder[];
+}
+
+export type OrderState = 'unreached' | 'rejected' | 'waiting' | 'lost' | 'shipped' | 'ignored' | 'doubled';
+
+export interface TrackedOrder {
+  readonly invoked: EntryOf<'invoked'>;
+  readonly number: number;
+  request?: Flight;
+  savedAt?: Micros;
+  /** Whether the shop will send its “ship”, now or after a restart. */
+  isPending: boolean;
+  /** The first “ship”, and the latest few. */
+  ships: readonly Flight[];
+  /** The first two that arrived. */
+  arrivals: readonly Flight[];
+  parcelCount: number;
+  /** The shop's latest crash while the order was pending. */
+  crash?: Crash;
+  state?: OrderState;
+}
+
+type LaneMark = Explanation['marks'][number];
+
+export const isLost = ({ savedAt, parcelCount, isPending, ships }: TrackedOrder): boolean =>
+  savedAt !== undefined && parcelCount === 0 && !isPending && ships.every(({ end }) => end);
+
+export const countLost = (crash: Crash | undefined): number => crash?.erased.filter(isLost).length ?? 0;
+
+function describeDrop({ end }: Flight): string | undefined {
+  if (end?.type !== 'dropped') return undefined;
+  if (end.reason === 'receiver down') return `found the ${end.to} down`;
+  return end.reason === 'cut' ? 'hit the cut link' : 'got lost';
+}
+
+function describeWaiting({ number, ships }: TrackedOrder, params: ParcelParams): string {
+  const drop = ships.map(describeDrop).find(Boolean);
+  const cause = drop
+    ? `A “ship” for #${number} ${drop}.`
+    : `The shop saved #${number}, and crashed before it sent “ship”.`;
+  return `${cause} The message is still in ${hasOutbox(params) ? 'the outbox, on disk' : 'the shop’s memory'}.`;
+}
+
+function describeLoss({ number, ships: [first], crash }: TrackedOrder, params: ParcelParams): string {
+  if (!first)
+    return `The shop saved #${number}, and crashed before it sent “ship”. Nothing on its disk remembers that step.`;
+  if (!repeatsMessages(params))
+    return `The only “ship” for #${number} ${describeDrop(first)}. The customer has paid, and gets no lamp.`;
+  const count = countLost(crash);
+  const total = count > 1 ? ` So far, that crash has lost ${count} orders.` : '';
+  return `No “ship” for #${number} arrived. The next retry was only in memory, and the shop’s crash erased it.${total}`;
+}
+
+function describeParcel({ number, ships, arrivals: [arrival], savedAt = 0 }: TrackedOrder): string {
+  const parcel = `The lamp left ${formatDuration((arrival?.end?.at ?? 0) - savedAt)} after the payment.`;
+  const [first] = ships;
+  if (first?.crash) return `The shop crashed, but #${number} was in its outbox. ${parcel}`;
+  if (!first || first === arrival) return `The first “ship” for #${number} arrived. ${parcel}`;
+  return `The first “ship” for #${number} ${describeDrop(first) ?? 'was slow'}, but a repeat arrived. ${parcel}`;
+}
+
+/** Says why the shop repeated a “ship” that arrived. */
+function describeRepeat({ number, arrivals }: TrackedOrder): string {
+  const [earlier, later] = arrivals.toSorted((a, b) => a.sent.id - b.sent.id);
+  if (!earlier || !later) throw new Error(`#${number} hasn’t arrived twice.`);
+  const { reply } = earlier;
+  const drop = reply?.end && reply.end.id < later.sent.id && describeDrop(reply);
+  if (drop) return `The “confirm” for #${number} ${drop}, so the shop repeated “ship”.`;
+  if (later.crash !== earlier.crash)
+    return `The shop restarted with #${number} still in its outbox, so it repeated “ship”.`;
+  const wait = formatDuration(later.sent.at - earlier.sent.at);
+  return `After ${wait}, the shop had no “confirm” for #${number}, so it repeated “ship”.`;
+}
+
+function describeOrder(order: TrackedOrder, state: OrderState, params: ParcelParams): string {
+  switch (state) {
+    case 'unreached':
+      return `Order #${order.number} found the shop down. The customer paid nothing, and gets no lamp.`;
+    case 'rejected':
+      return `The shop already held ${MAX_UNCONFIRMED} unconfirmed messages, which is its limit. It rejected #${order.number}, and took no money.`;
+    case 'waiting':
+      return describeWaiting(order, params);
+    case 'lost':
+      return describeLoss(order, params);
+    case 'shipped':
+      return describeParcel(order);
+    case 'ignored':
+      return `${describeParcel(order)} The warehouse ignored a second copy, because it knew the number.`;
+    case 'doubled':
+      return `${describeRepeat(order)} The warehouse sent a lamp for each copy.`;
+  }
+}
+
+function listMarks({ savedAt, crash, arrivals, parcelCount }: TrackedOrder, state: OrderState): LaneMark[] {
+  const marks = arrivals.map(({ end }, index): LaneMark => {
+    const place = { node: 'warehouse', at: end?.at ?? 0 };
+    if (index === 0) return { ...place, label: 'lamp', tone: 'ok' };
+    return parcelCount > 1
+      ? { ...place, label: '2nd lamp', tone: 'harm' }
+      : { ...place, label: 'ignored', tone: 'plain' };
+  });
+  if (savedAt !== undefined) marks.push({ node: 'shop', at: savedAt, label: 'saved', tone: 'stored' });
+  if (crash)
+    marks.push({ node: 'shop', at: crash.at, label: 'crash', tone: state === 'lost' ? 'harm' : 'fault' });
+  return marks;
+}
+
+/** Returns the explanation of the order as it is now. Messages that are still under way get their ends later. */
+export function explainOrder(
+  order: TrackedOrder,
+  state: OrderState,
+  params: ParcelParams,
+): () => Explanation {
+  const text = describeOrder(order, state, params);
+  const marks = listMarks(order, state);
+  const flights = [order.request, ...order.ships, ...order.arrivals].flatMap((flight) => [
+    flight,
+    flight?.reply,
+  ]);
+  return () => ({
+    text,
+    marks,
+    entries: flights.flatMap((flight) => [flight?.sent ?? [], flight?.end ?? []].flat()),
+  });
+}

@@ -1,0 +1,192 @@
+/** Follows each order to its parcels. A paid order is wrong once it has two, or once nothing can bring it one. */
+
+import { asMessage } from '#/engine/contracts/selectors';
+import { getMessageKey } from '#/engine/running/message-key';
+import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
+import type { Entry, EntryOf, Micros } from '#/engine/sim';
+import { getOrderNumber } from '../customer';
+import type { Order } from '../types';
+import {
+  type Crash,
+  countLost,
+  explainOrder,
+  type Flight,
+  isLost,
+  type OrderState,
+  type TrackedOrder,
+} from './explain-order';
+import { hasOutbox, MAX_UNCONFIRMED, type ParcelMessages, type ParcelParams, repeatsMessages } from './roles';
+
+/**
+ * `impatient`: it was doubled although none of its messages was dropped, and no crash hit it.
+ * `mass-loss`: it is one of at least three orders that one crash has lost.
+ * `late`: it has one parcel, from a “ship” that left later than in a healthy shop.
+ */
+export type ParcelTag = Status | 'impatient' | 'mass-loss' | 'late';
+
+export interface ParcelFacts {
+  /** The numbers of the orders whose “ship” the shop will send or repeat. */
+  readonly pending: readonly number[];
+  /** The paid orders with the latest news, by number. */
+  readonly paid: readonly Pick<TrackedOrder, 'number' | 'parcelCount' | 'state'>[];
+  /** Whether the shop is down, and crashed between an order's two steps. */
+  readonly isInterrupted: boolean;
+  readonly lostCount: number;
+  /** Parcels for an order that already had one. */
+  readonly extraCount: number;
+  readonly waitingCount: number;
+}
+
+const STATUSES: Readonly<Record<OrderState, Status>> = {
+  unreached: 'error',
+  rejected: 'error',
+  waiting: 'unsynced',
+  lost: 'wrong',
+  shipped: 'right',
+  ignored: 'right',
+  doubled: 'wrong',
+};
+/** More than can be under way at once. */
+const RECENT_SHIPS = 6;
+
+const isUnderWay = ({ end }: Flight) => !end;
+const isDropped = (flight?: Flight) => flight?.end?.type === 'dropped';
+
+/** Returns undefined while the order takes its usual course to its first parcel. */
+function getState(order: TrackedOrder): OrderState | undefined {
+  const { request, ships, parcelCount } = order;
+  if (isDropped(request)) return 'unreached';
+  if (order.savedAt === undefined) return request?.reply && 'rejected';
+  if (parcelCount > 1) return 'doubled';
+  if (parcelCount === 1) return order.arrivals.length > 1 ? 'ignored' : 'shipped';
+  if (isLost(order)) return 'lost';
+  if (!order.isPending) return order.state;
+  return ships.some(isDropped) || (order.crash && ships.length === 0) ? 'waiting' : order.state;
+}
+
+function listTags(order: TrackedOrder, state: OrderState, { notifyDelayUs }: ParcelParams): ParcelTag[] {
+  const { ships, arrivals, crash, savedAt = 0 } = order;
+  const tags: ParcelTag[] = [STATUSES[state]];
+  const hasFault = crash || ships.some((ship) => isDropped(ship) || isDropped(ship.reply));
+  if (state === 'doubled' && !hasFault) tags.push('impatient');
+  if (state === 'lost' && countLost(crash) >= 3) tags.push('mass-loss');
+  if (STATUSES[state] === 'right' && (arrivals[0]?.sent.at ?? 0) > savedAt + notifyDelayUs) tags.push('late');
+  return tags;
+}
+
+export function createParcelsJudge(
+  params: ParcelParams,
+  report: (outcome: Outcome<ParcelTag>) => void,
+): RunningJudge<ParcelFacts> {
+  const orders = new Map<number, TrackedOrder>();
+  const flights = new Map<string, { readonly flight: Flight; readonly order: TrackedOrder }>();
+  /** The latest message that arrived, which a reply or a parcel in the same event is for. */
+  let delivered: Flight | undefined;
+  let paid: readonly TrackedOrder[] = [];
+  let isInterrupted = false;
+  let lostCount = 0;
+  let extraCount = 0;
+
+  function show(order: TrackedOrder): void {
+    if (order.savedAt === undefined || paid.includes(order)) return;
+    paid = [...paid.slice(1 - MAX_UNCONFIRMED), order].sort((a, b) => a.number - b.number);
+  }
+
+  function judge(order: TrackedOrder, nowUs: Micros): void {
+    const state = getState(order);
+    if (!state) return;
+    if (!order.isPending && !order.ships.some(isUnderWay)) orders.delete(order.number);
+    if (state === order.state) return;
+    order.state = state;
+    if (state === 'lost') lostCount++;
+    show(order);
+    const { op: id, node, at: startUs } = order.invoked;
+    const tags = listTags(order, state, params);
+    const explain = explainOrder(order, state, params);
+    report({ id, node, startUs, endUs: nowUs, status: STATUSES[state], listTags: () => tags, explain });
+  }
+
+  function onSent(sent: EntryOf<'sent'>): void {
+    const { kind, body } = asMessage<ParcelMessages>(sent);
+    const order = orders.get(body.orderNumber);
+    if (!order || kind === 'confirmed') return;
+    const flight: Flight = { sent, crash: order.crash };
+    flights.set(getMessageKey(sent), { flight, order });
+    if (kind === 'order') order.request = flight;
+    else if (kind === 'ship') {
+      order.ships = [...order.ships.slice(0, 1), ...order.ships.slice(1).slice(1 - RECENT_SHIPS), flight];
+      order.isPending = repeatsMessages(params);
+    } else if (delivered) delivered.reply = flight;
+    judge(order, sent.at);
+  }
+
+  function onEnded(end: EntryOf<'delivered' | 'dropped'>): void {
+    const { flight, order } = flights.get(getMessageKey(end)) ?? {};
+    if (!flight || !order) return;
+    flights.delete(getMessageKey(end));
+    flight.end = end;
+    if (end.type === 'delivered') {
+      delivered = flight;
+      if (end.kind === 'shipped') order.isPending = false;
+      if (end.kind === 'ship') {
+        order.arrivals = [...order.arrivals, flight].slice(0, 2);
+        // The warehouse has yet to handle it, and then saves a parcel or only confirms.
+        return;
+      }
+    }
+    judge(order, end.at);
+  }
+
+  function onPersisted({ key, value, at }: EntryOf<'persisted'>): void {
+    const order = orders.get((value as Order).orderNumber);
+    if (!order) return;
+    if (key === 'orders') {
+      order.savedAt = at;
+      order.isPending = true;
+      show(order);
+      return;
+    }
+    if (order.parcelCount++ > 0) extraCount++;
+    // A confirmation follows if the shop waits for one, and belongs in the explanation.
+    if (!repeatsMessages(params)) judge(order, at);
+  }
+
+  function onShopCrashed(at: Micros): void {
+    const pending = [...orders.values()].filter(({ isPending }) => isPending);
+    isInterrupted = pending.some((order) => order.ships.length === 0 && !order.crash);
+    const crash: Crash = { at, erased: hasOutbox(params) ? [] : pending };
+    for (const order of pending) {
+      order.crash = crash;
+      order.isPending = hasOutbox(params);
+    }
+    for (const order of pending) judge(order, at);
+  }
+
+  return {
+    onEntry(entry: Entry) {
+      if (entry.type === 'invoked') {
+        const number = getOrderNumber(entry.op);
+        orders.set(number, {
+          invoked: entry,
+          number,
+          isPending: false,
+          ships: [],
+          arrivals: [],
+          parcelCount: 0,
+        });
+      } else if (entry.type === 'sent') onSent(entry);
+      else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
+      else if (entry.type === 'persisted') onPersisted(entry);
+      else if (entry.type === 'crashed' && entry.node === 'shop') onShopCrashed(entry.at);
+      else if (entry.type === 'restarted' && entry.node === 'shop') isInterrupted = false;
+    },
+    getFacts: () => ({
+      pending: [...orders.values()].filter(({ isPending }) => isPending).map(({ number }) => number),
+      paid: paid.map(({ number, parcelCount, state }) => ({ number, parcelCount, ...(state && { state }) })),
+      isInterrupted,
+      lostCount,
+      extraCount,
+      waitingCount: [...orders.values()].filter(({ state }) => state === 'waiting').length,
+    }),
+  };
+}

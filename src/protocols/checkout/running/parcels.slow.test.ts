@@ -1,0 +1,310 @@
+import { group, range, sum } from 'd3-array';
+import { describe, expect, it } from 'vitest';
+import { createSnapshot } from '#/engine/results/snapshot';
+import { createEndlessSimulation, type KeptOutcome } from '#/engine/running/endless-run';
+import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
+import type { Change, Design } from '#/engine/running/session';
+import {
+  type Claim,
+  checkClaims,
+  type TracedMessage,
+  traceMessages,
+} from '#/engine/running/trace-oracle.fixture';
+import type { Entry, HistoryEvent, Json } from '#/engine/sim';
+import { formatDuration } from '#/engine/text';
+import { parcelsSpec } from '../small-shop-spec';
+import type { Order } from '../types';
+import { parcels } from './parcels';
+import type { ParcelFacts } from './parcels-judge';
+
+const DESIGNS: readonly Design[] = [
+  { params: {} },
+  { params: { retries: true } },
+  { params: { notification: 'outbox' } },
+  { params: { notification: 'outbox', deduplicates: true } },
+];
+const LINK = 'shop-warehouse';
+const DROP = '(got lost|hit the cut link|found the \\w+ down)';
+
+/** A number waits for that many gaps. */
+function play(...steps: (Change | number)[]) {
+  const recording = recordSession(parcels, DESIGNS);
+  for (const step of [...steps, { type: 'repair' } as const, 8])
+    if (typeof step === 'number') recording.waitGaps(step);
+    else recording.session.apply(step);
+  return recording;
+}
+
+const plays = [
+  ...range(48).map((seed) => playRandomly(parcels, DESIGNS, seed)),
+  // Random play seldom has a long outage, or lets a repeat overtake.
+  play({ type: 'cut', link: LINK }, 9, { type: 'crash', node: 'shop' }, 20),
+  play(
+    { type: 'set', slider: 'delay', value: 600 },
+    4.5,
+    { type: 'crash', node: 'shop' },
+    {
+      type: 'set',
+      slider: 'delay',
+      value: 120,
+    },
+    { type: 'restart', node: 'shop' },
+    2,
+  ),
+];
+const runs = plays.flatMap(({ session, runs: recorded }) => {
+  return recorded.map((run, row) => ({
+    ...run,
+    params: DESIGNS[row]?.params ?? {},
+    facts: session.runs[row]?.getMoment().facts as ParcelFacts,
+    openIds: session.runs[row]?.openRequests.map(({ id }) => id) ?? [],
+    nowUs: session.nowUs,
+  }));
+});
+type Run = (typeof runs)[number];
+
+const getNumber = (value: Json) => (value as Order).orderNumber;
+const toNumber = (id: string) => Number(id.split('/')[1]);
+
+function describeFate({ sent, fate }: TracedMessage) {
+  return { lost: 'got lost', cut: 'hit the cut link', 'receiver down': `found the ${sent.to} down` }[fate];
+}
+
+/** Rebuilds the orders as they were after an event, from the raw trace. What the shop holds is read from its timers and disk. */
+function createOracle({ trace }: Run) {
+  const messages = group(traceMessages(trace), ({ sent }) => getNumber(sent.body));
+  const writes = trace.filter((entry) => entry.type === 'persisted');
+  const writesByNumber = group(writes, ({ value }) => getNumber(value));
+  const timers = group(
+    trace.filter((entry) => 'name' in entry),
+    ({ name }) => Number(name.split(' ')[1]),
+  );
+  const outboxes = writes.filter(({ key }) => key === 'outbox');
+  const crashes = trace.filter(({ type, node }) => type === 'crashed' && node === 'shop');
+
+  function readOrder(number: number, event: number) {
+    const isPast = (entry: Entry | undefined) => entry !== undefined && entry.event <= event;
+    const list = (kind: string) =>
+      (messages.get(number) ?? [])
+        .filter(({ sent }) => sent.kind === kind && isPast(sent))
+        .map((message) =>
+          isPast(message.end) ? message : { ...message, end: undefined, fate: 'under way' },
+        );
+    const find = (key: string) =>
+      (writesByNumber.get(number) ?? []).filter((write) => write.key === key && isPast(write));
+    const [[save], lamps, ships] = [find('orders'), find('parcels'), list('ship')];
+    const ownCrashes = crashes.filter((crash) => save && crash.id > save.id && isPast(crash));
+    const timer = timers.get(number)?.findLast(isPast);
+    const isTimerSet = timer?.type === 'timer set';
+    const eraser = isTimerSet ? ownCrashes.find(({ id }) => id > timer.id) : undefined;
+    const isInOutbox = ((outboxes.findLast(isPast)?.value ?? []) as Json[]).map(getNumber).includes(number);
+    const isHeld = isInOutbox || (isTimerSet && !eraser);
+    const isUnshipped = save !== undefined && lamps.length === 0;
+    const isLost = isUnshipped && !isHeld && ships.every(({ end }) => end);
+    const hasFailed =
+      ships.some(describeFate) || ownCrashes.some(({ id }) => id < (ships[0]?.sent.id ?? Infinity));
+    const arrivals = ships
+      .filter(({ fate }) => fate === 'delivered')
+      .sort((a, b) => (a.end?.id ?? 0) - (b.end?.id ?? 0));
+    return {
+      number,
+      list,
+      save,
+      lamps,
+      ships,
+      arrivals,
+      crashes: ownCrashes,
+      eraser,
+      isInOutbox,
+      isHeld,
+      isLost,
+      isUnshipped,
+      hasFailed,
+    };
+  }
+
+  const readOrders = (event: number) => [...messages.keys()].map((number) => readOrder(number, event));
+  return readOrders;
+}
+type OracleOrder = ReturnType<ReturnType<typeof createOracle>>[number];
+
+function listClaims(order: OracleOrder, orders: readonly OracleOrder[], outcome: KeptOutcome): Claim[] {
+  const { list, save, lamps, ships, arrivals, crashes } = order;
+  const [first] = ships;
+  const [earlier, later] = arrivals.slice(0, 2).sort((a, b) => a.sent.id - b.sent.id);
+  const confirm = list('shipped').find(({ sent }) => sent.event === earlier?.end?.event);
+  const isBeforeRepeat = (entry: Entry | undefined) => (entry?.id ?? Infinity) < (later?.sent.id ?? 0);
+  const hasRestarted = crashes.some((crash) => crash.id > (earlier?.sent.id ?? 0) && isBeforeRepeat(crash));
+  const { entries } = outcome.explain();
+  /** A message that a sentence names must be in the lanes. */
+  const getShownFate = (message: TracedMessage | undefined) =>
+    message && entries.includes(message.sent) ? (describeFate(message) ?? message.fate) : 'not shown';
+  const claim = (source: string, holds: (...groups: string[]) => unknown): Claim => [
+    new RegExp(source),
+    (...groups) => expect(holds(...groups)).toBeTruthy(),
+  ];
+  return [
+    claim('Order #N found the shop down', () => getShownFate(list('order')[0]) === 'found the shop down'),
+    claim('The customer paid nothing, and gets no lamp', () => !save && lamps.length === 0),
+    claim(
+      'The shop already held (\\d) unconfirmed messages, which is its limit',
+      (count) => orders.filter(({ isHeld }) => isHeld).length === Number(count),
+    ),
+    claim('It rejected #N, and took no money', () => !save && list('error').length === 1),
+    claim(`A “ship” for #N ${DROP}`, (fate) => ships.map(getShownFate).includes(fate)),
+    claim('The shop saved #N, and crashed before it sent “ship”', () => crashes.length > 0 && !first),
+    claim('The message is still in the outbox, on disk', () => order.isInOutbox),
+    claim('The message is still in the shop’s memory', () => order.isHeld && !order.isInOutbox),
+    claim('Nothing on its disk remembers that step', () => !order.isInOutbox),
+    claim(`The only “ship” for #N ${DROP}`, (fate) => ships.length === 1 && getShownFate(first) === fate),
+    claim('The customer has paid, and gets no lamp', () => order.isLost),
+    claim('No “ship” for #N arrived', () => first && ships.every(describeFate)),
+    claim(
+      'The next retry was only in memory, and the shop’s crash erased it',
+      () => order.eraser && !order.isInOutbox,
+    ),
+    claim(
+      'So far, that crash has lost (\\d) orders',
+      (count) => countLostWith(order, orders) === Number(count),
+    ),
+    claim(
+      'The shop crashed, but #N was in its outbox',
+      () => (crashes[0]?.id ?? Infinity) < (first?.sent.id ?? 0),
+    ),
+    claim(
+      'The first “ship” for #N arrived',
+      () => getShownFate(first) === 'delivered' && first === arrivals[0],
+    ),
+    claim(
+      `The first “ship” for #N ${DROP}, but a repeat arrived`,
+      (fate) => getShownFate(first) === fate && getShownFate(arrivals[0]) === 'delivered',
+    ),
+    claim(
+      'The first “ship” for #N was slow, but a repeat arrived',
+      () => (first?.end?.id ?? Infinity) > (arrivals[0]?.end?.id ?? Infinity),
+    ),
+    claim(
+      'The lamp left ([\\d.]+ m?s) after the payment',
+      (wait) => formatDuration((lamps[0]?.at ?? 0) - (save?.at ?? 0)) === wait,
+    ),
+    claim(
+      'The warehouse ignored a second copy, because it knew the number',
+      () => arrivals.length > 1 && lamps.length === 1,
+    ),
+    claim(
+      `The “confirm” for #N ${DROP}, so the shop repeated “ship”`,
+      (fate) => getShownFate(confirm) === fate && isBeforeRepeat(confirm?.end),
+    ),
+    claim('The shop restarted with #N still in its outbox, so it repeated “ship”', () => hasRestarted),
+    claim(
+      'After ([\\d.]+ m?s), the shop had no “confirm” for #N, so it repeated “ship”',
+      (wait) =>
+        !hasRestarted &&
+        !isBeforeRepeat(confirm?.end) &&
+        formatDuration((later?.sent.at ?? 0) - (earlier?.sent.at ?? 0)) === wait,
+    ),
+    claim(
+      'The warehouse sent a lamp for each copy',
+      () => lamps.length > 1 && lamps.length === arrivals.length,
+    ),
+  ];
+}
+
+const countLostWith = ({ eraser }: OracleOrder, orders: readonly OracleOrder[]) =>
+  orders.filter((other) => eraser && other.isLost && other.eraser === eraser).length;
+
+function listTags(order: OracleOrder, orders: readonly OracleOrder[]): string[] {
+  const { save, lamps, ships, arrivals, crashes, list } = order;
+  if (!save) return ['error'];
+  if (order.isLost) return countLostWith(order, orders) >= 3 ? ['wrong', 'mass-loss'] : ['wrong'];
+  if (lamps.length === 0) return ['unsynced'];
+  if (lamps.length === 1)
+    return (arrivals[0]?.sent.at ?? 0) - save.at > 150_000 ? ['right', 'late'] : ['right'];
+  const confirmation = list('shipped').find(({ fate }) => fate === 'delivered')?.end;
+  const hasFault =
+    crashes.some(({ id }) => id < (confirmation?.id ?? Infinity)) ||
+    [...ships, ...list('shipped')].some(describeFate);
+  return hasFault ? ['wrong'] : ['wrong', 'impatient'];
+}
+
+describe('the judge of parcels', () => {
+  it('finds exactly the lost and doubled orders that the spec finds in the whole history', () => {
+    for (const run of runs) {
+      const history: HistoryEvent[] = [];
+      const simulation = createEndlessSimulation(parcels, run.params, { trace: null, history });
+      for (const entry of run.trace) {
+        if (entry.type !== 'command') continue;
+        while (simulation.index < entry.event - 1) simulation.next();
+        expect(simulation.apply(entry.command, entry.at)).toBeNull();
+      }
+      while ((simulation.nextAt() ?? Infinity) <= run.nowUs) simulation.next();
+      const state = { view: simulation.view(), history, metrics: null };
+      const snapshot = createSnapshot(parcels.scenario, parcels.module, parcelsSpec, state, false);
+      const { extra, parcelsWithoutOrder, involved } = parcelsSpec.measure(snapshot) as {
+        extra: number;
+        parcelsWithoutOrder: number;
+        involved: Record<'unshipped' | 'repeatedParcels', { value: Json }[]>;
+      };
+      const listNumbers = (effects: { value: Json }[]) =>
+        effects
+          .map(({ value }) => getNumber(value))
+          .filter((number) => !run.openIds.map(toNumber).includes(number));
+      const lost = listNumbers(involved.unshipped);
+      const wrong = listFinalOutcomes(run).filter(({ status }) => status === 'wrong');
+      expect(new Set(wrong.map(({ id }) => toNumber(id)))).toEqual(
+        new Set([...lost, ...listNumbers(involved.repeatedParcels)]),
+      );
+      expect(run.facts).toMatchObject({ lostCount: lost.length, extraCount: extra, waitingCount: 0 });
+      expect(parcelsWithoutOrder).toBe(0);
+      expect(run.openIds.length).toBeLessThanOrEqual(2);
+      if (run.params.notification) expect(lost).toEqual([]);
+      if (run.params.deduplicates) expect(extra).toBe(0);
+    }
+  });
+
+  it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
+    const seen = new Set<string>();
+    const known = new Set<string>(['impatient', 'mass-loss', 'late']);
+    for (const run of runs) {
+      const readOrders = createOracle(run);
+      for (const outcome of run.outcomes.keys()) {
+        const orders = readOrders(outcome.moment.view.index);
+        const order = orders.find(({ number }) => number === toNumber(outcome.id)) as OracleOrder;
+        const tags = listTags(order, orders);
+        expect([outcome.status, outcome.listTags()]).toEqual([tags[0], tags]);
+        const { paid, isInterrupted: _, ...numbers } = outcome.moment.facts as ParcelFacts;
+        expect(numbers).toEqual({
+          pending: orders.filter(({ isHeld }) => isHeld).map(({ number }) => number),
+          lostCount: orders.filter(({ isLost }) => isLost).length,
+          extraCount: sum(orders, ({ lamps }) => Math.max(0, lamps.length - 1)),
+          waitingCount: orders.filter(
+            ({ isUnshipped, isLost, hasFailed }) => isUnshipped && !isLost && hasFailed,
+          ).length,
+        });
+        for (const { number, parcelCount } of paid)
+          expect(parcelCount).toBe(orders.find((other) => other.number === number)?.lamps.length);
+        const claims = listClaims(order, orders, outcome);
+        checkClaims(outcome.explain().text.replaceAll(`#${order.number}`, '#N'), claims, seen);
+        for (const tag of tags) seen.add(tag);
+        for (const [pattern] of claims) known.add(pattern.source);
+      }
+    }
+    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
+  });
+});
+
+it('says that the delay crosses its limit exactly where it sends extra lamps', () => {
+  const { min = 0, max = 0, step, describeLimit } = parcels.sliders.delay ?? {};
+  for (const value of range(min, max + 1, step)) {
+    const { session, waitGaps } = recordSession(parcels, DESIGNS);
+    session.apply({ type: 'set', slider: 'delay', value });
+    waitGaps(9);
+    const isCrossed = describeLimit?.(session.settings.values).isCrossed;
+    expect(session.runs.map(({ wrongCount }) => wrongCount > 0)).toEqual([
+      false,
+      isCrossed,
+      isCrossed,
+      false,
+    ]);
+  }
+});
