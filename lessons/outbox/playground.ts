@@ -6,8 +6,8 @@ export default definePlayground({
   rows: [
     {
       id: 'once',
-      label: 'Send once',
-      rule: 'The shop saves the order, and then sends “ship”. It never repeats it.',
+      label: 'No retry',
+      rule: 'The shop saves the order, and then sends “ship” at most once.',
       params: {},
     },
     {
@@ -38,8 +38,8 @@ export default definePlayground({
   goals: [
     {
       id: 'worse-than-once',
-      text: 'Make “Outbox” do worse than “Send once”. Lose no message, and crash nothing.',
-      hint: 'The shop repeats “ship” after 500 ms. Raise the delay, until “confirm” takes longer than that.',
+      text: 'Make “Outbox” do worse than “No retry”. Lose no message, and crash nothing.',
+      hint: 'The shop repeats “ship” after 500 ms. Raise the delay, until the round trip to the warehouse takes longer.',
       conclusion: 'A slow link is enough: the shop can’t tell a late “confirm” from a lost one.',
       needs: [
         { row: 'outbox', tag: 'impatient' },
@@ -49,9 +49,9 @@ export default definePlayground({
     },
     {
       id: 'three-in-one-crash',
-      text: '“Retry” survives lost messages without an outbox. Make it lose three orders in one crash.',
+      text: '“Retry” replaces lost messages without an outbox. Make it lose three orders in one crash.',
       hint: 'Cut the link to the warehouse. When four orders are in memory, crash the shop.',
-      conclusion: 'The longer messages wait in memory, the more of them one crash can erase.',
+      conclusion: 'Without an outbox, retries pile up in memory, and one crash erases them all.',
       needs: [{ row: 'retry', tag: 'mass-loss' }],
       solution: [{ type: 'cut', link: 'shop-warehouse' }, 4, { type: 'crash', node: 'shop' }],
     },

@@ -8,8 +8,9 @@ import type { OrderState } from './explain-order';
 import type { ParcelFacts } from './parcels-judge';
 import { hasOutbox, type ParcelMessages, type ParcelParams } from './roles';
 
-const PENDING_Y = 116;
-const PAID_Y = 146;
+/** Below the label of a crashed shop. */
+const PENDING_Y = 130;
+const PAID_Y = 160;
 const TONES: Partial<Record<OrderState, SceneTone>> = {
   waiting: 'waiting',
   lost: 'failed',
@@ -54,8 +55,20 @@ function drawPaid({ paid }: ParcelFacts): Mark[] {
         { type: 'glyph', at: [x, PAID_Y], glyph: 'parcel', size: 26, count, tone, alt: '' },
         {
           type: 'text',
+          at: [x + 12, PAID_Y],
+          text: count > 1 ? `×${count}` : '',
+          size: 14,
+          align: 'start',
+          tone,
+          alt: '',
+        },
+        ...(state === 'lost'
+          ? [{ type: 'glyph', at: [x, PAID_Y], glyph: 'cross', size: 16, tone, alt: '' } as const]
+          : []),
+        {
+          type: 'text',
           at: [x, PAID_Y + 22],
-          text: state === 'lost' ? 'lost' : `#${number}`,
+          text: `#${number}`,
           size: 14,
           tone,
           alt: `#${number}: ${state === 'lost' ? state : count}`,
@@ -66,7 +79,7 @@ function drawPaid({ paid }: ParcelFacts): Mark[] {
 }
 
 export const parcelsScene: RunningSystem<ParcelFacts>['scene'] = {
-  size: [380, 178],
+  size: [380, 192],
   // The link to the warehouse needs room for its button.
   place: () => placeShopNodes(156),
   draw: (facts, run) => [

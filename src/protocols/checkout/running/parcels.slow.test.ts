@@ -41,7 +41,7 @@ const plays = [
   play({ type: 'cut', link: LINK }, 9, { type: 'crash', node: 'shop' }, 20),
   play(
     { type: 'set', slider: 'delay', value: 600 },
-    4.5,
+    4.625,
     { type: 'crash', node: 'shop' },
     {
       type: 'set',

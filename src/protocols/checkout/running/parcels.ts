@@ -40,7 +40,7 @@ const readCount = (value: number, tone: Reading['tone']): Reading => ({
 function describeRoundTrip({ delay = 0 }: SliderValues) {
   const resendMs = PARAMS.resendIntervalUs / ms;
   return {
-    text: `“Confirm” takes ${formatMs(2 * delay)}. A retry leaves after ${formatMs(resendMs)}.`,
+    text: `A round trip takes ${formatMs(2 * delay)}. A retry leaves after ${formatMs(resendMs)}.`,
     isCrossed: 2 * delay > resendMs,
   };
 }
