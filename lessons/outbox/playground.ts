@@ -58,7 +58,7 @@ export default definePlayground({
     {
       id: 'only-with-ids',
       text: 'Make three shops get the same order wrong, while “Outbox + IDs” sends exactly one lamp.',
-      hint: 'Raise the delay, so that retries send extra lamps. Then cut the link for one order, and heal it.',
+      hint: 'Raise the delay, so that retries send extra lamps. Then cut the link for a few seconds, and heal it.',
       conclusion: 'With an outbox and IDs, this order got exactly one lamp. The price: it left late.',
       needs: [
         { row: 'ids', tag: 'late' },
@@ -69,7 +69,7 @@ export default definePlayground({
       solution: [
         { type: 'set', slider: 'delay', value: 360 },
         { type: 'cut', link: 'shop-warehouse' },
-        1,
+        2,
         { type: 'heal', link: 'shop-warehouse' },
       ],
     },
