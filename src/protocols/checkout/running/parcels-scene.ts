@@ -17,7 +17,7 @@ const TONES: Partial<Record<OrderState, SceneTone>> = {
   doubled: 'failed',
 };
 
-const getX = (index: number) => 116 + 48 * index;
+const getX = (index: number) => 112 + 48 * index;
 const drawCaption = (y: number, text: string): Mark => ({
   type: 'text',
   at: [4, y],

@@ -88,7 +88,7 @@ export const parcels: RunningSystem<ParcelFacts, ParcelTag> = {
       describeLimit: describeRoundTrip,
     },
   },
-  crashable: { shop: [56, -36], warehouse: [0, -36] },
+  crashable: { shop: [56, -36], warehouse: [13, 12] },
   cuttable: [WAREHOUSE_LINK],
   createJudge: (design, report) => createParcelsJudge({ ...PARAMS, ...design }, report),
 };
