@@ -1,4 +1,4 @@
-/** What the puzzles, the timeline and the sandbox share. */
+/** What the puzzles and the timeline share. */
 
 import { adapt, anyOf, keyMoment, ms, not, now, range, run, withoutNodes } from '#/course/author';
 import scenario from './scenario';

@@ -6,7 +6,7 @@ import { backupScene } from './backup-scene';
 import { counterScene } from './counter-scene';
 import { clockLabels } from './labels';
 import { mergedLogScene } from './scene';
-import { server } from './server';
+import { createServer, type WriteLine } from './server';
 import { backupSpec, mergedLogSpec } from './spec';
 import {
   type ClockDisk,
@@ -17,10 +17,11 @@ import {
   TIMESTAMP_MODES,
 } from './types';
 
-export const logicalClocks: ProtocolModule = {
-  protocol: defineProtocol<ClockMessages, ClockParams, ClockDisk>({
+/** @param write Saves a line. After a restart, a server needs only its last one. */
+export const createClockProtocol = (write: WriteLine) =>
+  defineProtocol<ClockMessages, ClockParams, ClockDisk>({
     name: 'logical-clocks',
-    roles: { server },
+    roles: { server: createServer(write) },
     // Lost messages are not resent. That leaves fewer lines, but does not affect their order.
     assumes: [
       'drop',
@@ -38,7 +39,10 @@ export const logicalClocks: ProtocolModule = {
     ],
     params: { sort: 'clock', counterRule: 'larger', timestamps: 'none', backupUs: 0 },
     configKeys: ['task'],
-  }),
+  });
+
+export const logicalClocks: ProtocolModule = {
+  protocol: createClockProtocol((ctx, line) => ctx.append('log', line)),
   specs: { 'merged log': mergedLogSpec, backup: backupSpec },
   labels: clockLabels,
   scenes: { 'merged log': mergedLogScene, backup: backupScene, counter: counterScene },

@@ -15,7 +15,7 @@ export interface MergedLine extends LogLine {
   readonly misplacedCause: LogLine | null;
 }
 
-const compareLines = (sortKey: SortKey, a: LogLine, b: LogLine): number =>
+export const compareLines = (sortKey: SortKey, a: LogLine, b: LogLine): number =>
   sortKey === 'timestamp' ? Number(isBefore(b, a)) - Number(isBefore(a, b)) : a[sortKey] - b[sortKey];
 
 /** Returns the lines that are on the servers' disks now, sorted. */

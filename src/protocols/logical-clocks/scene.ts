@@ -12,34 +12,37 @@ import { type ClockMessages, formatLine, isCause, type LogLine, type ServerState
 const DIAL_PERIOD_US = 1_000_000;
 /** The rows of a run in which every step is logged once. More rows move closer together. */
 const ROW_COUNT = 7;
-const JOB_GLYPHS: Readonly<Record<string, GlyphName>> = { pizza: 'pizza', taco: 'taco', door: 'door' };
-const SERVER_SIZE = 46;
+export const JOB_GLYPHS: Readonly<Record<string, GlyphName>> = { pizza: 'pizza', taco: 'taco', door: 'door' };
+export const SERVER_SIZE = 46;
 
-const isByCounter = ({ params }: Pick<SceneRun, 'params'>) => params.sort === 'number';
-const formatReading = ({ clock }: LogLine) => `${Math.round(clock / 1000)}`.replace('-', '−');
+export const isByCounter = ({ params }: Pick<SceneRun, 'params'>) => params.sort === 'number';
 const getMissingLines = ({ hasEnded, history }: SceneRun) => (hasEnded ? findMissingLines(history) : []);
 
-/** Returns the positions of the list's columns and rows. */
-function layOutList(rowCount: number) {
-  const step = 177 / (rowCount - 1);
+/** Formats what the log is sorted by: a line's counter, or its wall clock time in milliseconds. */
+export const formatLineStamp = (run: Pick<SceneRun, 'params'>, { number, clock }: LogLine): string =>
+  `${isByCounter(run) ? number : Math.round(clock / 1000)}`.replace('-', '−');
+
+/** Returns the positions of the list's columns and rows, between the centres of its first and last row. */
+export function layOutList(rowCount: number, firstY = 58, lastY = 235) {
+  const step = (lastY - firstY) / (rowCount - 1);
   return {
     stampX: 248,
     lineX: 333,
     row: { width: 98, height: Math.min(29, step - 2), size: 15 },
-    getY: (index: number) => 58 + index * step,
+    getY: (index: number) => firstY + index * step,
   };
 }
 
 type ListLayout = ReturnType<typeof layOutList>;
 
 /** Draws a server as what the log is sorted by: its wall clock or its counter. */
-function drawServer(run: SceneRun, server: NodeView): Mark[] {
+export function drawServer(run: SceneRun, server: NodeView, nameDy = 35): Mark[] {
   const node = server.id;
   const at = run.at(node);
   const counter = getNodeState<ServerState>(server)?.number;
   const alt = counter === undefined ? '' : `counter ${counter}`;
   return [
-    { type: 'text', node, at: run.at(node, 0, 35), text: run.getName(node) },
+    { type: 'text', node, at: run.at(node, 0, nameDy), text: run.getName(node) },
     isByCounter(run)
       ? { type: 'text', node, at, text: `${counter ?? '–'}`, size: 22, tone: 'stored', alt }
       : { type: 'dial', node, at, size: SERVER_SIZE, periodUs: DIAL_PERIOD_US },
@@ -61,7 +64,7 @@ function drawRows(run: SceneRun, lines: readonly MergedLine[], list: ListLayout)
         ({ node, call, clock }) => node === id && call === line.call && clock === line.clock,
       );
       const y = list.getY(index);
-      const stamp = isByCounter(run) ? `${line.number}` : formatReading(line);
+      const stamp = formatLineStamp(run, line);
       const [stampKey, key] = getRowKeys(id, nth);
       const isErased = erased.includes(write);
       // A misplaced line may have a right clock reading, so then only its arrow is red.
@@ -90,7 +93,14 @@ function drawRows(run: SceneRun, lines: readonly MergedLine[], list: ListLayout)
   });
 }
 
-/** Joins each line to its cause. Arrows that point down are on the left, and those that point up on the right. */
+/** Places an arrow between two rows. One that points down is on the left, and one that points up on the right. */
+export function placeArrow(list: ListLayout, from: number, to: number) {
+  const x = list.lineX + Math.sign(from - to) * (list.row.width / 2 + 2);
+  const bend = Math.min(14, 8 + 2 * Math.abs(to - from));
+  return { type: 'arrow', at: [x, list.getY(from)], to: [x, list.getY(to)], bend } as const;
+}
+
+/** Joins each line to its cause. */
 function drawArrows(run: SceneRun, lines: readonly MergedLine[], list: ListLayout): Mark[] {
   return lines.flatMap((line, to) => {
     const laterCause = findLaterCause(lines, to);
@@ -102,14 +112,9 @@ function drawArrows(run: SceneRun, lines: readonly MergedLine[], list: ListLayou
         cause.clock === laterCause.clock;
       if (!isLaterCause && !(from < to && isCause(cause, line))) return [];
       const isTied = isByCounter(run) && cause.number === line.number;
-      const side = Math.sign(from - to);
-      const x = list.lineX + side * (list.row.width / 2 + 2);
       return {
-        type: 'arrow',
+        ...placeArrow(list, from, to),
         key: `arrow ${[cause, line].map(({ node, call, clock }) => `${node} ${call} ${clock}`)}`,
-        at: [x, list.getY(from)],
-        to: [x, list.getY(to)],
-        bend: Math.min(14, 8 + 2 * Math.abs(to - from)),
         tone: isLaterCause || isTied ? run.mark(getLineWrites(run.history, [line]), 'waiting') : 'ok',
         alt: isLaterCause ? `${formatLine(line)} is above its cause` : '',
       } as const;

@@ -17,15 +17,23 @@ import {
   type ServerState,
 } from './types';
 
-function logAndForward(ctx: ClockContext, state: ServerState, { call, job, step }: Job): void {
+export type WriteLine = (ctx: ClockContext, line: LogLine) => void;
+
+function logAndForward(
+  ctx: ClockContext,
+  state: ServerState,
+  { call, job, step }: Job,
+  write: WriteLine,
+): void {
   const task = ctx.durable('task');
   if (task === undefined) throw new Error(`${ctx.self} has no task on its disk.`);
-  const { text, next } = task;
+  const { text, next, notifies } = task;
   state.number += 1;
   Object.assign(state, getNextTime(ctx, state, step));
   const line: LogLine = { call, job, step, text, clock: ctx.now(), ...state };
-  ctx.append('log', line);
+  write(ctx, line);
   if (next !== undefined) ctx.send(next, 'job', { call, job, step: step + 1, ...state });
+  if (notifies !== undefined) ctx.send(notifies, 'notify', { ...state });
 }
 
 function advanceClocks(ctx: ClockContext, state: ServerState, other: ServerState): void {
@@ -41,7 +49,7 @@ const hasLogged = (ctx: ClockContext, { call, step }: Job): boolean =>
 const formatTime = (time: HybridTimestamp): string =>
   time.l === ZERO_TIME.l ? 'no line yet' : formatClock(time);
 
-export const server: Role<ServerState, ClockMessages, ClockParams, ClockDisk> = {
+export const createServer = (write: WriteLine): Role<ServerState, ClockMessages, ClockParams, ClockDisk> => ({
   init(ctx): ServerState {
     const log = ctx.list('log');
     const lastLine = log?.[log.length - 1];
@@ -52,13 +60,13 @@ export const server: Role<ServerState, ClockMessages, ClockParams, ClockDisk> = 
   },
   onInvoke(ctx, state, { id, f, value }) {
     if (f === 'notify') ctx.send(value as NodeId, 'notify', { ...state });
-    else logAndForward(ctx, state, { call: id, job: String(value), step: 0 });
+    else logAndForward(ctx, state, { call: id, job: String(value), step: 0 }, write);
     ctx.complete(id, 'ok', { as: 'value', value: null });
   },
   onMessage(ctx, state, { kind, body }) {
     advanceClocks(ctx, state, body);
     if (kind === 'notify') ctx.persist('clocks', { ...state });
-    else if (!hasLogged(ctx, body)) logAndForward(ctx, state, body);
+    else if (!hasLogged(ctx, body)) logAndForward(ctx, state, body, write);
   },
   describe({ number, time }: ServerState, durable) {
     return {
@@ -69,4 +77,4 @@ export const server: Role<ServerState, ClockMessages, ClockParams, ClockDisk> = 
       ],
     };
   },
-};
+});

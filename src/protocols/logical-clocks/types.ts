@@ -37,6 +37,8 @@ interface Task {
   readonly text: string;
   /** The server that does the next step, if any. */
   readonly next?: NodeId;
+  /** The server that gets a `notify` message after each line, if any. */
+  readonly notifies?: NodeId;
 }
 
 export interface Timestamped {

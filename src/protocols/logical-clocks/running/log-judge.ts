@@ -1,0 +1,123 @@
+/** Judges the merged log, order by order. An order is wrong if one of its lines is listed above a cause. */
+
+import { getMessageKey } from '#/engine/running/message-key';
+import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
+import type { Entry, EntryOf, Params } from '#/engine/sim';
+import { compareLines } from '../merged-log';
+import type { Job, LogLine, SortKey } from '../types';
+import { explainOrder } from './explain-order';
+import { type Inversion, type Order, SERVERS, SHOWN_ORDERS, type WrittenLine } from './order';
+
+/**
+ * `own-lines`: one of its lines is listed above an earlier line of the same server.
+ * `out-of-time`: one of its lines is listed above any line that was written earlier.
+ */
+export type LogTag = Status | 'own-lines' | 'out-of-time';
+
+export interface LogFacts {
+  /** The lines of the latest orders, as they were written. */
+  readonly lines: readonly WrittenLine[];
+  /** How many orders have ended with the tag `out-of-time`. */
+  readonly outOfTimeCount: number;
+}
+
+function getStatus({ aboveCause, aboveOwn, drop }: Order): Status {
+  if (aboveCause || aboveOwn) return 'wrong';
+  // Shop hears nothing, and the customer may have paid.
+  return drop ? 'unknown' : 'right';
+}
+
+export function createLogJudge(
+  params: Params,
+  report: (outcome: Outcome<LogTag>) => void,
+): RunningJudge<LogFacts> {
+  const openOrders = new Map<string, Order>();
+  /** By the key of the message that carries each. */
+  const ordersInFlight = new Map<string, Order>();
+  /** Of all lines so far, each server's that is listed last. */
+  const lastByServer = new Map<string, WrittenLine>();
+  /** The line that is listed last: of all lines, and of those from before the latest line's microsecond. */
+  let last: WrittenLine | undefined;
+  let lastEarlier: WrittenLine | undefined;
+  let shownCalls: readonly string[] = [];
+  let facts: LogFacts = { lines: [], outOfTimeCount: 0 };
+  let latestLineUs = -1;
+
+  /** Equal stamps are listed in the order of the servers, which is that of the steps. */
+  const findInversion = (line: WrittenLine, earlier: WrittenLine | undefined): Inversion | undefined =>
+    earlier && (compareLines(params.sort as SortKey, line, earlier) || line.step - earlier.step) < 0
+      ? { line, earlier }
+      : undefined;
+
+  function addLine(order: Order, line: WrittenLine): void {
+    if (line.at > latestLineUs) lastEarlier = last;
+    latestLineUs = line.at;
+    const aboveOwn = findInversion(line, lastByServer.get(line.node));
+    order.aboveOwn ??= aboveOwn;
+    order.aboveCause ??= findInversion(line, order.lines.at(-1));
+    order.aboveEarlier ??= findInversion(line, lastEarlier);
+    order.lines.push(line);
+    if (!aboveOwn) lastByServer.set(line.node, line);
+    if (!findInversion(line, last)) last = line;
+    facts = { ...facts, lines: [...facts.lines, line].filter(({ call }) => shownCalls.includes(call)) };
+  }
+
+  function endOrder(order: Order, { at }: Entry): void {
+    const { invoked, aboveOwn, aboveEarlier } = order;
+    const status = getStatus(order);
+    const tags: LogTag[] = [status];
+    if (aboveOwn) tags.push('own-lines');
+    if (aboveEarlier) {
+      tags.push('out-of-time');
+      facts = { ...facts, outOfTimeCount: facts.outOfTimeCount + 1 };
+    }
+    openOrders.delete(invoked.op);
+    report({
+      id: invoked.op,
+      node: invoked.node,
+      startUs: invoked.at,
+      endUs: at,
+      status,
+      listTags: () => tags,
+      explain: () => explainOrder(order, params),
+    });
+  }
+
+  function onLine(entry: EntryOf<'persisted'>): void {
+    const { value, node, at } = entry;
+    const [line] = value as unknown as [LogLine];
+    const order = openOrders.get(line.call);
+    if (!order || node === null) throw new Error(`No open order has the line of ${line.call}.`);
+    addLine(order, { ...line, node, at });
+    if (order.lines.length === SERVERS.length) endOrder(order, entry);
+  }
+
+  function onMessage(entry: EntryOf<'sent' | 'delivered' | 'dropped'>): void {
+    const key = getMessageKey(entry);
+    const order =
+      entry.type === 'sent' ? openOrders.get((entry.body as unknown as Job).call) : ordersInFlight.get(key);
+    if (!order) throw new Error(`No open order has the message ${key}.`);
+    order.entries.push(entry);
+    if (entry.type === 'sent') ordersInFlight.set(key, order);
+    else ordersInFlight.delete(key);
+    if (entry.type !== 'dropped') return;
+    order.drop = entry;
+    endOrder(order, entry);
+  }
+
+  return {
+    onEntry(entry) {
+      if (entry.type === 'invoked') {
+        openOrders.set(entry.op, { invoked: entry, lines: [], entries: [] });
+        shownCalls = [...shownCalls, entry.op].slice(-SHOWN_ORDERS);
+      }
+      if (entry.type === 'persisted' && entry.key === 'log') onLine(entry);
+      if (
+        (entry.type === 'sent' || entry.type === 'delivered' || entry.type === 'dropped') &&
+        entry.kind === 'job'
+      )
+        onMessage(entry);
+    },
+    getFacts: () => facts,
+  };
+}

@@ -1,0 +1,35 @@
+/** What the judge of a merged log knows about one order. */
+
+import type { Entry, EntryOf, Micros, NodeId } from '#/engine/sim';
+import type { LogLine } from '../types';
+
+/** In the order of an order's steps. */
+export const SERVERS = ['shop', 'payment', 'kitchen'] as const;
+/** The stage lists the lines of this many orders. */
+export const SHOWN_ORDERS = 2;
+
+export interface WrittenLine extends LogLine {
+  readonly node: NodeId;
+  /** The true time. */
+  readonly at: Micros;
+}
+
+/** A line that the merged log lists above one that was written earlier. */
+export interface Inversion {
+  readonly line: WrittenLine;
+  readonly earlier: WrittenLine;
+}
+
+export interface Order {
+  readonly invoked: EntryOf<'invoked'>;
+  readonly lines: WrittenLine[];
+  /** The entries that send, deliver or drop it. */
+  readonly entries: Entry[];
+  drop?: EntryOf<'dropped'>;
+  /** Its first line that is listed above its own previous step. */
+  aboveCause?: Inversion | undefined;
+  /** Its first line that is listed above an earlier line of the same server. */
+  aboveOwn?: Inversion | undefined;
+  /** Its first line that is listed above any earlier line. */
+  aboveEarlier?: Inversion | undefined;
+}
