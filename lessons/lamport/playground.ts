@@ -33,15 +33,15 @@ export default definePlayground({
       id: 'swap-own-lines',
       text: 'Make “Wall clock” list two of Payment’s own lines in the wrong order.',
       hint: 'Payment logs a line every 200 ms. Set its clock back by more than that, in one quick move.',
-      conclusion: 'A wall clock that jumps back can mix up even a single server’s lines.',
+      conclusion: 'A clock that jumps back can mix up even one server’s own lines.',
       needs: [{ row: 'wall', tag: 'own-lines' }],
       solution: [1, { type: 'set', slider: 'skew', value: -400 }],
     },
     {
       id: 'miss-an-order',
-      text: '“Own + 1” reads no clock, and looks fine. Make it list an effect above its cause.',
+      text: '“Own + 1” looks fine. Make it list an effect above its cause.',
       hint: 'Its counters agree only while every server sees every order. Crash Kitchen for one order, and restart it.',
-      conclusion: 'After one missed order, “Own + 1” never catches up. A Lamport clock does at once.',
+      conclusion: 'Once a server misses an order, “Own + 1” never catches up. “Lamport” does.',
       needs: [
         { row: 'own', tag: 'wrong' },
         { row: 'lamport', tag: 'right', isSameRequest: true },

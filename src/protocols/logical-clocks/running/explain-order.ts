@@ -42,11 +42,13 @@ function explainDrop({ to, reason }: EntryOf<'dropped'>): string {
   return `The order never reached ${name}, because ${causes[reason] ?? 'it was dropped'}.`;
 }
 
-function explainStamps({ lines }: Order, params: Params): string[] {
+function explainStamps({ lines, aboveEarlier }: Order, params: Params): string[] {
   const stamps = lines.map((line) => formatLineStamp({ params }, line));
   const list = formatList(stamps);
-  if (isLamport(params))
-    return [`Causes come first: each server added 1 to its largest number, and got ${list}.`];
+  if (isLamport(params)) {
+    const rule = 'Each server added 1 to the largest number that it had seen.';
+    return [`Causes come first: ${list}.`, ...(aboveEarlier ? [] : [rule])];
+  }
   return new Set(stamps).size === stamps.length
     ? [`The lines got ${list}, so each step is listed below the one that caused it.`]
     : [`The lines got ${list}.`, 'Only the rule for ties keeps them in order: Shop, Payment, Kitchen.'];

@@ -143,10 +143,10 @@ function createOracle(trace: readonly Entry[], params: DesignParams) {
           (name = '') => expect([name.toLowerCase(), fate]).toEqual([dropped?.sent.to, dropped?.fate]),
         ],
       ),
+      [/Causes come first: ([^.]+)/, (list = '') => checkStamps(list)],
       [
-        /Causes come first: each server added 1 to its largest number, and got ([^.]+)/,
-        (list = '') => {
-          checkStamps(list);
+        /Each server added 1 to the largest number that it had seen/,
+        () => {
           for (const { stamp, past } of own) expect(stamp).toBe(Math.max(0, ...past.map(stampOf)) + 1);
         },
       ],

@@ -27,8 +27,8 @@ const { nodes, durable, ...scenario } = lamportScenario as Scenario;
 
 function describeSkew({ skew = 0, delay = 0 }: SliderValues) {
   const isCrossed = Math.abs(skew) > delay;
-  const comparison = isCrossed ? 'more' : 'no more';
-  return { text: `The clock is off by ${comparison} than the delay.`, isCrossed };
+  if (skew === 0) return { text: 'All clocks are right.', isCrossed };
+  return { text: `The clock’s error ${isCrossed ? 'exceeds' : 'is within'} the delay.`, isCrossed };
 }
 
 export const foodShop: RunningSystem<LogFacts, LogTag> = {
@@ -94,7 +94,7 @@ export const foodShop: RunningSystem<LogFacts, LogTag> = {
     loss: createLossSlider(LINKS),
   },
   // A crashed Shop would queue its orders without a limit.
-  crashable: { payment: [0, -44], kitchen: [52, 24] },
+  crashable: { payment: [12, 62], kitchen: [-39, -4] },
   cuttable: LINKS,
   createJudge: createLogJudge,
 };

@@ -22,6 +22,8 @@ import { SERVERS, SHOWN_ORDERS } from './order';
 
 const ROW_COUNT = SHOWN_ORDERS * SERVERS.length;
 const LIST = layOutList(ROW_COUNT, 38, 184);
+/** Stamps get longer as the run goes on, and grow away from the arrows. */
+const STAMP_END_X = 266;
 
 const getKey = ({ call, step }: MergedLine) => `${call} ${step}`;
 
@@ -35,7 +37,8 @@ function drawRow(run: SceneRun, line: MergedLine | undefined, index: number): Ma
     {
       type: 'text',
       key: `stamp ${getKey(line)}`,
-      at: [LIST.stampX, y],
+      at: [STAMP_END_X, y],
+      align: 'end',
       text: stamp,
       tone: 'stored',
       alt: '',
@@ -65,14 +68,14 @@ const drawArrows = (lines: readonly MergedLine[]): Mark[] =>
 export const logScene: RunningSystem<LogFacts>['scene'] = {
   size: [400, 200],
   place: () => ({
-    shop: placeCircle([36, 43], SERVER_SIZE),
-    payment: placeCircle([182, 100], SERVER_SIZE),
-    kitchen: placeCircle([36, 157], SERVER_SIZE),
+    shop: placeCircle([56, 43], SERVER_SIZE),
+    payment: placeCircle([178, 100], SERVER_SIZE),
+    kitchen: placeCircle([56, 157], SERVER_SIZE),
   }),
   draw(facts, run) {
     const byServer = sort(facts.lines, ({ step }) => step);
     const lines = sortLines(byServer, getRunParams<ClockParams>(run.view));
-    const title = `Merged log, by ${isByCounter(run) ? 'counter' : 'ms'}`;
+    const title = `Merged log, by ${isByCounter(run) ? 'counter' : 'time'}`;
     return [
       ...run.view.nodes.flatMap((server) => drawServer(run, server, server.id === 'shop' ? -34 : 34)),
       { type: 'text', at: [384, 10], align: 'end', text: title, size: 15 },
