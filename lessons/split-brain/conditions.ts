@@ -1,4 +1,4 @@
-/** What the puzzles and the sandbox share. */
+/** What the puzzles and their timelines share. */
 
 import { anyOf, disturbed, keyMoment, ms, not, now, run } from '#/course/author';
 

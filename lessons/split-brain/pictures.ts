@@ -1,4 +1,14 @@
-import { ms, now, pause as pauseNode, resume, run, second, type Variant } from '#/course/author';
+import {
+  bothWays,
+  cut,
+  ms,
+  now,
+  pause as pauseNode,
+  resume,
+  run,
+  second,
+  type Variant,
+} from '#/course/author';
 import {
   control,
   type PictureCard,
@@ -59,20 +69,26 @@ export const sides = picture.quorums({
   ],
 });
 
+const labelToC =
+  (label: string) =>
+  ({ to }: { to: string }) =>
+    to === 'C' ? label : null;
+const majorityMessages = {
+  elect: labelToC('may I lead?'),
+  vote: 'vote',
+  book: 'table?',
+  store: labelToC('store'),
+  stored: 'ok',
+  answer: 'yes',
+};
+
 export const majority = picture.timeline({
   variant: variants.majority,
   properties: [BOOKED_ONCE],
   lanes: ['nora', 'A', 'C', 'B', 'bob'],
   from: second,
   until: 4600 * ms,
-  messages: {
-    elect: ({ to }) => (to === 'C' ? 'may I lead?' : null),
-    vote: 'vote',
-    book: 'table?',
-    store: ({ to }) => (to === 'C' ? 'store' : null),
-    stored: 'ok',
-    answer: 'yes',
-  },
+  messages: majorityMessages,
   bands: leaderBands,
   notes: [
     {
@@ -97,6 +113,37 @@ export const majority = picture.timeline({
   checks: [
     {
       expect: [
+        run.counts('bookings', 1),
+        run.endsWith('bob-books', 'ok'),
+        run.endsWith('nora-books', 'unknown'),
+      ],
+    },
+  ],
+});
+
+const copyReachesC = { type: 'delivered', from: 'A', to: 'C', kind: 'store' } as const;
+
+export const voter = picture.timeline({
+  variant: {
+    knobs: { partition: 0, majority: true },
+    script: [{ at: second, command: cut(bothWays('A', 'B')) }],
+  },
+  properties: [BOOKED_ONCE],
+  lanes: ['nora', 'A', 'C', 'B', 'bob'],
+  from: second,
+  until: 4600 * ms,
+  messages: majorityMessages,
+  bands: leaderBands,
+  notes: [
+    { at: copyReachesC, row: 'C', title: 'C has voted for B.', text: 'It ignores A.', tone: 'waiting' },
+  ],
+  verdict: () => ['Only Bob gets the table.', 'Nora’s booking reaches C first, but from the old leader.'],
+  caption: 'Only the link between A and B is cut.',
+  checks: [
+    {
+      expect: [
+        run.inOrder({ type: 'sent', from: 'C', to: 'B', kind: 'vote' }, copyReachesC),
+        run.inOrder(copyReachesC, { ...copyReachesC, from: 'B' }),
         run.counts('bookings', 1),
         run.endsWith('bob-books', 'ok'),
         run.endsWith('nora-books', 'unknown'),

@@ -41,21 +41,6 @@ test.each([
   ['partial-failure', 'late order 2 monitor>A 1000ms', 'Failed: 1 order got stuck'],
   ['isolation', 'late committed 1 database>ann 3000ms', 'didn’t hear “committed” in time'],
   [
-    'split-brain',
-    'late answer 1 A>B 1300ms',
-    'The answer reached B 1.3 s late. Server B passed Bob’s request on to the leader, and got the answer too late',
-  ],
-  [
-    'split-brain',
-    'late book 1 B>A 1750ms',
-    'reached A 1.8 s late. Server B passed Bob’s request on to the leader',
-  ],
-  [
-    'split-brain',
-    'late answer 1 B>bob 1300ms',
-    'reached Bob 1.3 s late. A message between Bob and B was late',
-  ],
-  [
     'crdts',
     'late list 1 sam>kim 2600ms',
     '“+ham, −cheese” reached Kim 2.6 s late, but a repeat of it came first.',
@@ -73,4 +58,16 @@ test('cap doesn’t say that B came back if it paid before a crash that never en
   expect(getLiveResult(puzzle, judgeTry(puzzle, module, moves)).reason).toMatch(
     /^Server A’s “\$40” never reached B/,
   );
+});
+
+test('split-brain blames a guest’s link only if the late message was on it', async () => {
+  const { puzzle, module } = await loadCoursePuzzle<LivePuzzle>('split-brain', 'seat-both-guests');
+  const blamesLink = (id: string) => {
+    const moves = parseTry(puzzle, module, [id]);
+    assert(moves);
+    const { reason } = getLiveResult(puzzle, judgeTry(puzzle, module, moves));
+    return reason.includes('A message between Bob and B was late');
+  };
+  const ids = ['late answer 1 B>bob 1300ms', 'late answer 1 A>B 1300ms', 'late book 1 B>A 1750ms'];
+  expect(ids.map(blamesLink)).toEqual([true, false, false]);
 });

@@ -1,16 +1,13 @@
 import { expect, test } from 'vitest';
 import type { LivePuzzle } from '../schema/puzzle';
-import type { LiveSystem } from '../schema/sandbox';
-import { loadCoursePuzzle, loadSandboxes } from './course-puzzles.fixture';
+import { loadCoursePuzzle } from './course-puzzles.fixture';
 import { getLiveResult, judgeTry, parseTry, readTryDiagram } from './live';
 import type { LiveMove } from './live-moves';
-import { getSandboxResult, type LoadedSandbox } from './sandbox';
 
 const { puzzle, module } = await loadCoursePuzzle<LivePuzzle>('split-brain', 'outlast-the-lease');
 
-const judge = (system: LiveSystem, ...ids: string[]) =>
-  judgeTry(system, module, parseTry(system, module, ids) as LiveMove[]);
-const play = (...ids: string[]) => getLiveResult(puzzle, judge(puzzle, ...ids));
+const play = (...ids: string[]) =>
+  getLiveResult(puzzle, judgeTry(puzzle, module, parseTry(puzzle, module, ids) as LiveMove[]));
 const freezeAt = (atMs: number) => play(`action from ${atMs}ms to ${atMs + 4000}ms`);
 
 test('a freeze wins from the marked check until the write', () => {
@@ -28,18 +25,4 @@ test('the default freeze misses, and points at its timing', () => {
 
 test('a saved play that names the moment after the check still wins', () => {
   expect(play('action', 'moment check').isWon).toBe(true);
-});
-
-test('a server that has voted for a new leader ignores the old leader’s booking', async () => {
-  const { sandbox } = (await loadSandboxes(['split-brain']))[0] as LoadedSandbox;
-  const { outcome, reason } = getSandboxResult(sandbox, judge(sandbox, 'cut A B'));
-  expect(outcome.text).toMatch(/Failed: Nora got no answer in time$/);
-  expect(reason).toMatch(/^C knew of a takeover/);
-});
-
-test('the sandbox says that a majority stored a booking that its leader never confirmed', async () => {
-  const { sandbox } = (await loadSandboxes(['split-brain']))[0] as LoadedSandbox;
-  const { isBroken, reason } = getSandboxResult(sandbox, judge(sandbox, 'crash A from 2600ms'));
-  expect(isBroken).toBe(false);
-  expect(reason).toMatch(/^A majority stored Nora’s booking, but no answer reached/);
 });

@@ -2,16 +2,27 @@ import type { Message } from '#/engine/sim';
 import type { Booking, LeaseContext, LeaseMessages, LeaseRole } from './types';
 
 const BOOKINGS_KEY = 'bookings';
-const HIGHEST_TOKEN_KEY = 'highest lock number';
+export const HIGHEST_TOKEN_KEY = 'highest lock number';
+
+type StorageContext = Pick<LeaseContext, 'params'> & {
+  durable(key: typeof HIGHEST_TOKEN_KEY): number | undefined;
+  persist(key: typeof HIGHEST_TOKEN_KEY, token: number): void;
+};
 
 /** Returns true if a higher token has been seen. Otherwise records this one as the highest. */
-function isFencedOff(ctx: LeaseContext, token: number): boolean {
+function isFencedOff(ctx: StorageContext, token: number): boolean {
   const highest = ctx.durable(HIGHEST_TOKEN_KEY) ?? 0;
   if (token > highest) ctx.persist(HIGHEST_TOKEN_KEY, token);
   return token < highest;
 }
 
-function shouldReject(ctx: LeaseContext, kind: string, token: number, bookings: readonly Booking[]): boolean {
+/** Applies the storage's `checks` to a read or a write of a table with these bookings. */
+export function shouldReject(
+  ctx: StorageContext,
+  kind: string,
+  token: number,
+  bookings: readonly Booking[],
+): boolean {
   const isWrite = kind === 'write';
   switch (ctx.params.checks) {
     case 'nothing':

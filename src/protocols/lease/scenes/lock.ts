@@ -1,6 +1,6 @@
 /** The scene of a lease: whom the lock service has given it to, what each server believes, and the bookings. */
 
-import type { Mark, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
+import type { Mark, Scene, SceneEvent, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView } from '#/engine/sim';
@@ -18,7 +18,7 @@ import {
   TEXT_SIZE,
 } from './restaurant';
 
-const STEP_SPEECH = {
+export const STEP_SPEECH = {
   acquiring: 'May I lead?',
   reading: 'Is it free?',
   working: 'I read “free”',
@@ -36,7 +36,7 @@ function formatHolder(holder: LockState['holder'] | undefined, getName: SceneRun
   return `${getName(holder)}’s lease`;
 }
 
-function drawLock({ at, getName }: SceneRun, lock: NodeView): Mark[] {
+export function drawLock({ at, getName }: SceneRun, lock: NodeView): Mark[] {
   const node = lock.id;
   const [timer] = lock.timers;
   const text = formatHolder(getNodeState<LockState>(lock)?.holder, getName);
@@ -50,8 +50,34 @@ function drawLock({ at, getName }: SceneRun, lock: NodeView): Mark[] {
   return marks;
 }
 
+/** Draws a server that believes that it has the lease with this token. */
+export function drawLeader({ at, params }: SceneRun, node: string, token: number): Mark[] {
+  const hasToken = usesTokens(params);
+  const marks: Mark[] = [
+    { type: 'body', node, tone: 'ok' },
+    {
+      type: 'glyph',
+      node,
+      at: at(node, hasToken ? -13 : 0, 5),
+      glyph: 'crown',
+      size: 24,
+      alt: 'acts as leader',
+    },
+  ];
+  if (hasToken)
+    marks.push({
+      type: 'text',
+      node,
+      at: at(node, 14, 6),
+      text: `#${token}`,
+      alt: `token ${token}`,
+      tone: 'ok',
+    });
+  return marks;
+}
+
 function drawServer(run: SceneRun, server: NodeView): Mark[] {
-  const { at, history, params, getName } = run;
+  const { at, history, getName } = run;
   const node = server.id;
   const state = getNodeState<ServerState>(server);
   const [job] = state?.jobs ?? [];
@@ -85,36 +111,18 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
       tone: hasLease ? 'ok' : 'plain',
     },
   );
-  if (!hasLease) return marks;
-  const hasToken = usesTokens(params);
-  marks.push(
-    { type: 'body', node, tone: 'ok' },
-    {
-      type: 'glyph',
-      node,
-      at: at(node, hasToken ? -13 : 0, 5),
-      glyph: 'crown',
-      size: 24,
-      alt: 'acts as leader',
-    },
-  );
-  if (hasToken)
-    marks.push({
-      type: 'text',
-      node,
-      at: at(node, 14, 6),
-      text: `#${job.token}`,
-      alt: `token ${job.token}`,
-      tone: 'ok',
-    });
-  return marks;
+  return hasLease ? [...marks, ...drawLeader(run, node, job.token)] : marks;
 }
 
-function drawStorage({ at, mark, history, params }: SceneRun, storage: NodeView): Mark[] {
+/** Draws the storage with the guests for whom it has booked the table. */
+export function drawStorage(
+  { at, params }: SceneRun,
+  storage: NodeView,
+  guests: readonly string[],
+  tone: SceneTone,
+): Mark[] {
   const node = storage.id;
-  const { bookings = [], 'highest lock number': highest } = getNodeDisk<LeaseDisk>(storage);
-  const tone = mark(getEffects(history, 'bookings'), bookings[0] ? 'stored' : 'plain');
-  const guests = bookings.slice(-2).map(({ guest }) => guest);
+  const highest = getNodeDisk<LeaseDisk>(storage)['highest lock number'];
   const label = { type: 'text', node, size: TEXT_SIZE } as const;
   const marks: Mark[] = [
     { type: 'body', node, tone },
@@ -172,8 +180,11 @@ export const lockScene: Scene = {
     ...drawDiningRoom(run),
     ...run.view.nodes.flatMap((node) => {
       if (node.role === 'server') return drawServer(run, node);
-      if (node.role === 'storage') return drawStorage(run, node);
-      return drawLock(run, node);
+      if (node.role !== 'storage') return drawLock(run, node);
+      const { bookings = [] } = getNodeDisk<LeaseDisk>(node);
+      const tone = run.mark(getEffects(run.history, 'bookings'), bookings[0] ? 'stored' : 'plain');
+      const guests = bookings.slice(-2).map(({ guest }) => guest);
+      return drawStorage(run, node, guests, tone);
     }),
   ],
 

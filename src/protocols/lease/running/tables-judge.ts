@@ -1,0 +1,158 @@
+/** Judges the calls for a series of tables. The second booking of a table is wrong, whether or not its guest hears of it. */
+
+import { getMessageKey } from '#/engine/running/message-key';
+import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
+import type { Entry, EntryOf, Micros, Params } from '#/engine/sim';
+import { HIGHEST_TOKEN_KEY } from '../storage';
+import { explainCall } from './explain-call';
+import {
+  type Ending,
+  getLeaseUs,
+  isEmpty,
+  type LoggedCall,
+  type LoggedMessage,
+  type Table,
+} from './logged-call';
+import { FREEZE_TIMER, HOMES, KEPT_TABLES, type TablesDisk, type TablesMessages } from './tables-protocol';
+
+/**
+ * `short freeze`: its table was booked twice after a freeze that was shorter than the frozen server's lease.
+ * `both expired`: both servers read that its table was free, and found their leases over.
+ * `empty`: the storage refused it, and the other guest heard no yes either.
+ */
+export type TablesTag = Status | 'short freeze' | 'both expired' | 'empty';
+
+export interface TablesFacts {
+  /** The table that a guest or the storage last dealt with. */
+  readonly table: number;
+  readonly bookedFor: readonly string[];
+  /** By guest. Null while the guest waits. */
+  readonly endings: Readonly<Record<string, Ending | null>>;
+  readonly refusedCount: number;
+  readonly emptyCount: number;
+}
+
+const STATUSES: Readonly<Record<Ending, Status>> = {
+  yes: 'right',
+  taken: 'right',
+  refused: 'error',
+  'lease is over': 'error',
+  'no answer': 'unknown',
+};
+
+function listTags({ table, ending }: LoggedCall, status: Status): TablesTag[] {
+  if (status === 'wrong') {
+    const isShort = table.bookings.some((call) => call.freeze && call.freeze.delayUs < getLeaseUs(call));
+    return isShort ? [status, 'short freeze'] : [status];
+  }
+  if (!isEmpty(table)) return [status];
+  if (table.calls.every((call) => call.ending === 'lease is over')) return [status, 'both expired'];
+  return ending === 'refused' ? [status, 'empty'] : [status];
+}
+
+/** Whether a server has the call in its memory, which a crash erases. */
+const isHeldBy = ({ server, messages }: LoggedCall, node: string | null) =>
+  node === server && messages.request?.end && !messages.answer;
+
+export function createTablesJudge(
+  { checks }: Params,
+  report: (outcome: Outcome<TablesTag>) => void,
+): RunningJudge<TablesFacts> {
+  let tables: Table[] = [];
+  let shown: Table | undefined;
+  const underWay = new Map<string, { call: LoggedCall; message: LoggedMessage }>();
+  let lastDelivered: LoggedMessage | undefined;
+  /** The message that last raised the storage's highest token. */
+  let fence: LoggedMessage | undefined;
+  /** By server: the call whose read it last got an answer to. */
+  const working = new Map<string | null, LoggedCall>();
+  let refusedCount = 0;
+  let emptyCount = 0;
+
+  const listCalls = () => tables.flatMap(({ calls }) => calls);
+  const findCall = (id: string | undefined) => listCalls().find((call) => call.id === id);
+
+  function decide(call: LoggedCall, status: Status, endUs: Micros): void {
+    shown = call.table;
+    report({
+      id: call.id,
+      node: call.guest,
+      startUs: call.startUs,
+      endUs,
+      status,
+      listTags: () => listTags(call, status),
+      explain: () => explainCall(call, status, endUs, checks !== 'nothing'),
+    });
+  }
+
+  function start({ op, node, at, value }: EntryOf<'invoked'>): void {
+    shown = tables.find(({ number }) => number === value);
+    if (!shown) {
+      shown = { number: Number(value), calls: [], bookings: [] };
+      tables = [...tables.slice(1 - KEPT_TABLES), shown];
+    }
+    const guest = String(node);
+    shown.calls.push({ id: op, guest, server: HOMES[guest] ?? '', table: shown, startUs: at, messages: {} });
+  }
+
+  function send(sent: EntryOf<'sent'>): void {
+    const call = findCall((sent.body as { call?: string }).call);
+    if (!call) return;
+    const message = { sent };
+    call.messages[sent.kind as keyof TablesMessages] = message;
+    underWay.set(getMessageKey(sent), { call, message });
+    if (sent.kind !== 'rejected') return;
+    call.fence = fence;
+    refusedCount++;
+  }
+
+  function endMessage(end: EntryOf<'delivered' | 'dropped'>): void {
+    const { call, message } = underWay.get(getMessageKey(end)) ?? {};
+    if (!call || !message) return;
+    underWay.delete(getMessageKey(end));
+    message.end = end;
+    if (end.type === 'delivered') {
+      lastDelivered = message;
+      if (end.kind === 'table') working.set(end.to, call);
+      if (end.to === 'storage') shown = call.table;
+    } else if (!call.ending) call.fault ??= end;
+  }
+
+  function book({ value, at }: EntryOf<'persisted'>): void {
+    const call = findCall((value as TablesDisk['bookings']).at(-1)?.call);
+    if (call && call.table.bookings.push(call) > 1) decide(call, 'wrong', at);
+  }
+
+  function complete({ op, observation, at }: EntryOf<'completed' | 'late'>): void {
+    const call = findCall(op);
+    if (!call) return;
+    call.ending = (observation.value ?? 'no answer') as Ending;
+    if (isEmpty(call.table)) emptyCount++;
+    if (call.table.bookings[1] !== call) decide(call, STATUSES[call.ending], at);
+  }
+
+  function onEntry(entry: Entry): void {
+    if (entry.type === 'invoked') start(entry);
+    else if (entry.type === 'sent') send(entry);
+    else if (entry.type === 'delivered' || entry.type === 'dropped') endMessage(entry);
+    else if (entry.type === 'completed') complete(entry);
+    else if (entry.type === 'persisted' && entry.key === 'bookings') book(entry);
+    else if (entry.type === 'persisted' && entry.key === HIGHEST_TOKEN_KEY) fence = lastDelivered;
+    else if (entry.type === 'timer set' && entry.name === FREEZE_TIMER) {
+      const call = working.get(entry.node);
+      if (call) call.freeze = entry;
+    } else if (entry.type === 'crashed')
+      for (const call of listCalls()) if (!call.ending && isHeldBy(call, entry.node)) call.fault ??= entry;
+  }
+
+  return {
+    onEntry,
+    getFacts: () => ({
+      table: shown?.number ?? 1,
+      bookedFor: shown?.bookings.map(({ guest }) => guest) ?? [],
+      endings: Object.fromEntries(shown?.calls.map(({ guest, ending }) => [guest, ending ?? null]) ?? []),
+      refusedCount,
+      emptyCount,
+    }),
+  };
+}
