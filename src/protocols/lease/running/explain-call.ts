@@ -18,10 +18,7 @@ export const MESSAGE_NOUNS: Readonly<Record<string, string>> = {
   rejected: 'refusal',
 };
 
-const NAMES: Readonly<Record<string, string>> = { lock: 'the lock service', storage: 'the storage' };
-
-const getName = (node: string | null) => NAMES[String(node)] ?? capitalize(String(node));
-const getSubject = (node: string | null) => capitalize(NAMES[String(node)] ?? `server ${node}`);
+const getName = (node: string) => (node === 'storage' ? 'the storage' : capitalize(node));
 const formatToken = (message: LoggedMessage | undefined) =>
   `#${(message?.sent.body as Lock | undefined)?.token}`;
 
@@ -37,9 +34,6 @@ const markLeaseEnd = (call: LoggedCall) =>
 
 const describeFreeze = ({ server, freeze }: LoggedCall) =>
   freeze ? `Server ${server} checked its lease, and then froze for ${formatDuration(freeze.delayUs)}.` : '';
-
-const describeLeaseWait = ({ server, messages, startUs }: LoggedCall) =>
-  `Server ${server} got the lease after ${formatDuration((messages.lock?.end?.at ?? 0) - startUs)}`;
 
 const describeEmpty = ({ table }: LoggedCall) =>
   isEmpty(table) ? 'Neither guest heard “yes”, so the table stayed empty.' : '';
@@ -101,10 +95,11 @@ function explainExpiry(call: LoggedCall): Explanation {
 function explainAnswer(call: LoggedCall): Explanation {
   const { lock, read, table, write, done } = call.messages;
   const [first, second] = call.table.bookings.map(({ guest }) => getName(guest));
+  const waited = formatDuration((lock?.end?.at ?? 0) - call.startUs);
   const isYes = call.ending === 'yes';
   return {
     text: join(
-      `${describeLeaseWait(call)}, and read “${isYes ? 'free' : 'taken'}”.`,
+      `Server ${call.server} got the lease after ${waited}, and read “${isYes ? 'free' : 'taken'}”.`,
       `The storage ${isYes ? 'booked' : 'had booked'} table ${call.table.number} for ${first}.`,
       second ? `But then it booked the same table for ${second}.` : '',
     ),
@@ -113,16 +108,13 @@ function explainAnswer(call: LoggedCall): Explanation {
   };
 }
 
-function describeSilence(call: LoggedCall, endUs: Micros): string {
-  const { fault, server, freeze, messages } = call;
-  if (fault?.type === 'crashed') return `${getSubject(fault.node)} crashed, and forgot the request.`;
-  if (fault?.type === 'dropped') {
-    const message = `${MESSAGE_NOUNS[fault.kind]} from ${getName(fault.from)}`;
-    if (fault.reason === 'receiver down') return `${getSubject(fault.to)} was down when the ${message} came.`;
-    return `The ${message} to ${getName(fault.to)} was lost${fault.reason === 'cut' ? ' on the cut link' : ''}.`;
-  }
-  if ((messages.lock?.end?.at ?? Infinity) >= endUs) return `Server ${server} didn’t get the lease in time.`;
-  return `${describeLeaseWait(call)}${freeze && freeze.at < endUs ? ', and then froze' : ''}.`;
+/** @throws {Error} Without a fault, because a guest waits for longer than any freeze or lease. */
+function describeFault({ id, fault }: LoggedCall): string {
+  if (!fault) throw new Error(`${id} timed out without a fault.`);
+  if (fault.type !== 'dropped') return `Server ${fault.node} crashed, and forgot the request.`;
+  const message = `${MESSAGE_NOUNS[fault.kind]} from ${getName(fault.from)}`;
+  if (fault.reason === 'receiver down') return `Server ${fault.to} was down when the ${message} came.`;
+  return `The ${message} to ${getName(fault.to)} was lost${fault.reason === 'cut' ? ' on the cut link' : ''}.`;
 }
 
 function explainSilence(call: LoggedCall, endUs: Micros): Explanation {
@@ -131,7 +123,7 @@ function explainSilence(call: LoggedCall, endUs: Micros): Explanation {
   const name = getName(guest);
   return {
     text: join(
-      describeSilence(call, endUs),
+      describeFault(call),
       `${name} gave up after ${formatDuration(endUs - startUs)}.`,
       table.bookings.includes(call) ? `In fact, the storage booked table ${table.number} for ${name}.` : '',
     ),

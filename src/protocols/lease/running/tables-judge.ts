@@ -13,7 +13,7 @@ import {
   type LoggedMessage,
   type Table,
 } from './logged-call';
-import { FREEZE_TIMER, HOMES, KEPT_TABLES, type TablesDisk, type TablesMessages } from './tables-protocol';
+import { FREEZE_TIMER, HOMES, type TablesDisk, type TablesMessages } from './tables-protocol';
 
 /**
  * `short freeze`: its table was booked twice after a freeze that was shorter than the frozen server's lease.
@@ -23,7 +23,6 @@ import { FREEZE_TIMER, HOMES, KEPT_TABLES, type TablesDisk, type TablesMessages 
 export type TablesTag = Status | 'short freeze' | 'both expired' | 'empty';
 
 export interface TablesFacts {
-  /** The table that a guest or the storage last dealt with. */
   readonly table: number;
   readonly bookedFor: readonly string[];
   /** By guest. Null while the guest waits. */
@@ -58,22 +57,17 @@ export function createTablesJudge(
   { checks }: Params,
   report: (outcome: Outcome<TablesTag>) => void,
 ): RunningJudge<TablesFacts> {
-  let tables: Table[] = [];
-  let shown: Table | undefined;
+  let table: Table = { number: 1, calls: [], bookings: [] };
   const underWay = new Map<string, { call: LoggedCall; message: LoggedMessage }>();
   let lastDelivered: LoggedMessage | undefined;
   /** The message that last raised the storage's highest token. */
   let fence: LoggedMessage | undefined;
-  /** By server: the call whose read it last got an answer to. */
-  const working = new Map<string | null, LoggedCall>();
   let refusedCount = 0;
   let emptyCount = 0;
 
-  const listCalls = () => tables.flatMap(({ calls }) => calls);
-  const findCall = (id: string | undefined) => listCalls().find((call) => call.id === id);
+  const findCall = (id: string | undefined) => table.calls.find((call) => call.id === id);
 
   function decide(call: LoggedCall, status: Status, endUs: Micros): void {
-    shown = call.table;
     report({
       id: call.id,
       node: call.guest,
@@ -86,13 +80,9 @@ export function createTablesJudge(
   }
 
   function start({ op, node, at, value }: EntryOf<'invoked'>): void {
-    shown = tables.find(({ number }) => number === value);
-    if (!shown) {
-      shown = { number: Number(value), calls: [], bookings: [] };
-      tables = [...tables.slice(1 - KEPT_TABLES), shown];
-    }
+    if (value !== table.number) table = { number: Number(value), calls: [], bookings: [] };
     const guest = String(node);
-    shown.calls.push({ id: op, guest, server: HOMES[guest] ?? '', table: shown, startUs: at, messages: {} });
+    table.calls.push({ id: op, guest, server: HOMES[guest] ?? '', table, startUs: at, messages: {} });
   }
 
   function send(sent: EntryOf<'sent'>): void {
@@ -111,11 +101,8 @@ export function createTablesJudge(
     if (!call || !message) return;
     underWay.delete(getMessageKey(end));
     message.end = end;
-    if (end.type === 'delivered') {
-      lastDelivered = message;
-      if (end.kind === 'table') working.set(end.to, call);
-      if (end.to === 'storage') shown = call.table;
-    } else if (!call.ending) call.fault ??= end;
+    if (end.type === 'delivered') lastDelivered = message;
+    else call.fault ??= end;
   }
 
   function book({ value, at }: EntryOf<'persisted'>): void {
@@ -139,18 +126,18 @@ export function createTablesJudge(
     else if (entry.type === 'persisted' && entry.key === 'bookings') book(entry);
     else if (entry.type === 'persisted' && entry.key === HIGHEST_TOKEN_KEY) fence = lastDelivered;
     else if (entry.type === 'timer set' && entry.name === FREEZE_TIMER) {
-      const call = working.get(entry.node);
+      const call = table.calls.find(({ server }) => server === entry.node);
       if (call) call.freeze = entry;
     } else if (entry.type === 'crashed')
-      for (const call of listCalls()) if (!call.ending && isHeldBy(call, entry.node)) call.fault ??= entry;
+      for (const call of table.calls) if (!call.ending && isHeldBy(call, entry.node)) call.fault ??= entry;
   }
 
   return {
     onEntry,
     getFacts: () => ({
-      table: shown?.number ?? 1,
-      bookedFor: shown?.bookings.map(({ guest }) => guest) ?? [],
-      endings: Object.fromEntries(shown?.calls.map(({ guest, ending }) => [guest, ending ?? null]) ?? []),
+      table: table.number,
+      bookedFor: table.bookings.map(({ guest }) => guest),
+      endings: Object.fromEntries(table.calls.map(({ guest, ending }) => [guest, ending ?? null])),
       refusedCount,
       emptyCount,
     }),

@@ -1,4 +1,7 @@
-/** Leases for an endless series of tables. Every message but a release names its guest's call, and none is resent. */
+/**
+ * Leases for an endless series of tables. Every message but a release names its guest's call, and none is resent.
+ * All work on a table must end before the next table's begins, so each node remembers only one.
+ */
 
 import { type Context, defineProtocol, type Micros, type NodeId, nodeId, type Role } from '#/engine/sim';
 import { lease } from '..';
@@ -24,7 +27,7 @@ export interface TablesMessages {
 }
 
 export interface TablesDisk extends Pick<LeaseDisk, 'highest lock number'> {
-  /** Those of the latest tables, with the newest booking last. */
+  /** Those of the latest booked table, with the newest booking last. */
   bookings: readonly (Booking & Call)[];
 }
 
@@ -35,8 +38,6 @@ type TablesRole<State> = Role<State, TablesMessages, TablesParams, TablesDisk>;
 
 export const HOMES: Readonly<Record<string, string>> = { nora: 'A', bob: 'B' };
 export const FREEZE_TIMER = 'freeze';
-/** A write is at most one table late, because a server drops its job at the next request. */
-export const KEPT_TABLES = 3;
 
 const WORK_TIMER = 'work on the booking';
 const LEASE_TIMER = 'lease';
@@ -71,16 +72,6 @@ interface Job extends Lock {
 
 export interface TablesServerState {
   job: Job | null;
-  /** A request that has arrived during a freeze. */
-  next: Call | null;
-}
-
-/** Drops an unfinished job, whose guest has given up. Its lease must run out, because a write may be under way. */
-function startJob(ctx: TablesContext, state: TablesServerState, request: Call): void {
-  state.job = { request, step: 'acquiring', token: 0, endsAtUs: 0 };
-  state.next = null;
-  ctx.cancel(WORK_TIMER);
-  ctx.send(LOCK, 'acquire', request);
 }
 
 function finishJob(
@@ -95,13 +86,15 @@ function finishJob(
 }
 
 const server: TablesRole<TablesServerState> = {
-  init: () => ({ job: null, next: null }),
+  init: () => ({ job: null }),
   onMessage(ctx, state, { kind, body }) {
     const { job } = state;
     if (kind === 'request') {
-      if (job?.step === 'frozen') state.next = body;
-      else startJob(ctx, state, body);
-    } else if (kind === 'release' || body.call !== job?.request.call) {
+      // An unfinished job has lost a message, and its guest has given up.
+      state.job = { request: body, step: 'acquiring', token: 0, endsAtUs: 0 };
+      ctx.send(LOCK, 'acquire', body);
+    } else if (!job) {
+      // A crash has erased the job.
       if (kind === 'lock') ctx.send(LOCK, 'release', { token: body.token });
     } else if (kind === 'lock') {
       state.job = { ...job, step: 'reading', token: body.token, endsAtUs: body.endsAtUs };
@@ -115,7 +108,7 @@ const server: TablesRole<TablesServerState> = {
     }
   },
   onTimer(ctx, state) {
-    const { job, next } = state;
+    const { job } = state;
     if (!job) return;
     if (job.step === 'checked' && ctx.self === 'A' && ctx.params.freezeUs > 0) {
       state.job = { ...job, step: 'frozen' };
@@ -123,11 +116,9 @@ const server: TablesRole<TablesServerState> = {
     }
     state.job = { ...job, step: 'writing' };
     ctx.send(STORAGE, 'write', { ...job.request, token: job.token });
-    if (next) startJob(ctx, state, next);
   },
 };
 
-/** The queue has each server's latest request. */
 type QueueState = Omit<LockState, 'queue'> & { queue: { server: NodeId; request: Call }[] };
 
 function grantNext(ctx: TablesContext, state: QueueState): void {
@@ -148,7 +139,7 @@ const lockService: TablesRole<QueueState> = {
   init: () => ({ holder: null, token: 0, queue: [] }),
   onMessage(ctx, state, { kind, from, body }) {
     if (kind === 'acquire') {
-      state.queue = [...state.queue.filter(({ server }) => server !== from), { server: from, request: body }];
+      state.queue.push({ server: from, request: body });
       if (state.holder === null) grantNext(ctx, state);
     } else if (kind === 'release' && body.token === state.token) grantNext(ctx, state);
   },
@@ -159,11 +150,10 @@ const storage: TablesRole<null> = {
   init: () => null,
   onMessage(ctx, _state, { kind, from, body }) {
     if (kind !== 'read' && kind !== 'write') return;
-    const kept = (ctx.durable('bookings') ?? []).filter(({ table }) => table > body.table - KEPT_TABLES);
-    const bookings = kept.filter(({ table }) => table === body.table);
+    const bookings = (ctx.durable('bookings') ?? []).filter(({ table }) => table === body.table);
     if (shouldReject(ctx, kind, body.token, bookings)) return ctx.send(from, 'rejected', body);
     if (kind === 'read') return ctx.send(from, 'table', { ...body, isFree: bookings.length === 0 });
-    ctx.persist('bookings', [...kept, { ...body, server: from }]);
+    ctx.persist('bookings', [...bookings, { ...body, server: from }]);
     ctx.send(from, 'done', body);
   },
 };

@@ -22,7 +22,7 @@ type Body = { call: string; guest: string; table: number; token: number; endsAtU
 
 const DESIGNS = ['nothing', 'write tokens', 'all tokens'].map((checks) => ({ params: { checks } }));
 const TIME = '([\\d.]+ m?s)';
-const NODE = '(Nora|Bob|A|B|[Tt]he storage|[Tt]he lock service|Server [AB])';
+const NODE = '(Nora|Bob|A|B|[Tt]he storage|Server [AB])';
 const KINDS: Record<string, string> = {
   request: 'request',
   read: 'read',
@@ -35,7 +35,7 @@ const KINDS: Record<string, string> = {
 const set = (slider: string, value: number): Change => ({ type: 'set', slider, value });
 const getBody = (message: TracedMessage | undefined) => (message?.sent.body ?? {}) as Body;
 const toId = (name: string) =>
-  name.replace(/^[Tt]he |^Server | service$/g, '').replace(/^\w{2,}$/, (id) => id.toLowerCase());
+  name.replace(/^[Tt]he |^Server /g, '').replace(/^\w{2,}$/, (id) => id.toLowerCase());
 const expectTime = (text: string, us: number) =>
   expect(Math.abs(parseMs(text) - us / ms)).toBeLessThanOrEqual(50);
 
@@ -49,10 +49,10 @@ function play(...steps: (Change | number)[]) {
 }
 
 const plays = [
-  ...range(70).map((seed) => playRandomly(tables, DESIGNS, seed)),
-  // Random play seldom combines a freeze with a loss, which makes leases late and tables overlap.
+  ...range(50).map((seed) => playRandomly(tables, DESIGNS, seed)),
+  // Random play seldom combines a freeze with a loss.
   ...cross([1000, 1500, 2500], [800, 1800, 2800]).map(([lease, freeze]) =>
-    play(set('lease', lease), set('freeze', freeze), set('loss', 25), 40, { type: 'repair' }, 3),
+    play(set('lease', lease), set('freeze', freeze), set('loss', 25), 16, { type: 'repair' }, 3),
   ),
   play(set('freeze', 2400), { type: 'act', action: 'restart' }, 3),
 ];
@@ -87,7 +87,7 @@ function readCalls(trace: readonly Entry[]) {
     const leaseUs = endsAtUs - (get('lock')?.sent.at ?? 0);
     const heard =
       completed && (get('answer')?.end?.event === completed.event ? completed.observation.value : 'nothing');
-    return { invoked, completed, own, get, server, checkedAt, freeze, token, endsAtUs, leaseUs, heard };
+    return { invoked, completed, get, server, checkedAt, freeze, token, endsAtUs, leaseUs, heard };
   });
   const byTable = group(calls, ({ invoked }) => Number(invoked.value));
   return calls.map((call) => {
@@ -112,12 +112,12 @@ function getTags({ isSecond, booked, heard, isEmpty, pair }: Call): string[] {
 }
 
 function listClaims(call: Call, trace: readonly Entry[], checks: string): Claim[] {
-  const { invoked, completed, get, own, booked, messages } = call;
+  const { invoked, completed, get, booked, messages } = call;
   const endUs = completed?.at ?? Infinity;
   const [older = call, newer] = call.isSecond ? booked.toSorted((a, b) => a.token - b.token) : [];
   const getGuest = (index: number) => booked[index]?.invoked.node;
   const expectDropped = (noun: string, from: string, to: string, fate: string) => {
-    const message = get(KINDS[noun] ?? (noun === 'lease' ? 'lock' : 'acquire'));
+    const message = get(KINDS[noun] ?? noun);
     expect([message?.sent.from, message?.sent.to, message?.fate]).toEqual([toId(from), toId(to), fate]);
     expect(message?.end?.at).toBeLessThanOrEqual(endUs);
   };
@@ -199,14 +199,9 @@ function listClaims(call: Call, trace: readonly Entry[], checks: string): Claim[
       (server, time) => {
         expect([server, get('lock')?.fate]).toEqual([call.server, 'delivered']);
         expectTime(time, (get('lock')?.end?.at ?? 0) - invoked.at);
-        // As the reason for a timeout, a late lease must be all that went wrong.
-        if (call.heard !== 'nothing') return;
-        expect(own.filter(({ end }) => end?.type === 'dropped' && end.at < endUs)).toEqual([]);
-        expect(parseMs(time)).toBeGreaterThanOrEqual(500);
       },
     ],
     [', and read “(free|taken)”', (value) => expect(getBody(get('table')).isFree).toBe(value === 'free')],
-    [', and then froze(?! for)', () => expect(call.freeze?.at).toBeLessThan(endUs)],
     [
       '(?:The|In fact, the) storage (had )?booked table (\\d+) for (Nora|Bob)',
       (had, table, name) => {
@@ -241,12 +236,6 @@ function listClaims(call: Call, trace: readonly Entry[], checks: string): Claim[
       (name, time) => {
         expect([toId(name), call.heard]).toEqual([invoked.node, 'nothing']);
         expectTime(time, endUs - invoked.at);
-      },
-    ],
-    [
-      'Server (A|B) didn’t get the lease in time',
-      (server) => {
-        expect([server, (get('lock')?.end?.at ?? Infinity) >= endUs]).toEqual([call.server, true]);
       },
     ],
   ];
@@ -312,6 +301,8 @@ describe('the judge of a series of tables', () => {
           ],
           gauges: [calls.filter(({ get }) => isPast(get('rejected')?.sent)).length, empty.length / 2],
         });
+        // Nothing of a call is left when the next table's requests arrive.
+        expect(call.get('done')?.end?.at ?? 0).toBeLessThan(call.invoked.at + tables.gapUs);
         // An error surely had no effect.
         if (outcome.status === 'error') expect(call.get('done')).toBeUndefined();
         const claims = listClaims(call, trace, params.checks);

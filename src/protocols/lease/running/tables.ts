@@ -76,6 +76,7 @@ export const tables: RunningSystem<TablesFacts, TablesTag> = {
     { label: 'Bob', nodes: ['bob'] },
   ],
   statusNames: { right: 'yes or taken', error: 'error', unknown: 'no answer', wrong: 'booked twice' },
+  // Two of the longest leases fit into a gap, so the tables never overlap.
   gapUs: 5 * second,
   recentCount: 2,
   getRequests: (index) =>
