@@ -1,14 +1,4 @@
-import {
-  bothWays,
-  cut,
-  ms,
-  now,
-  pause as pauseNode,
-  resume,
-  run,
-  second,
-  type Variant,
-} from '#/course/author';
+import { bothWays, ms, now, pause as pauseNode, resume, run, second, type Variant } from '#/course/author';
 import {
   control,
   type PictureCard,
@@ -126,7 +116,8 @@ const copyReachesC = { type: 'delivered', from: 'A', to: 'C', kind: 'store' } as
 export const voter = picture.timeline({
   variant: {
     knobs: { partition: 0, majority: true },
-    script: [{ at: second, command: cut(bothWays('A', 'B')) }],
+    // A cut would be drawn as a line between A and C.
+    script: [{ at: second, command: { verb: 'rule', links: bothWays('A', 'B'), rules: { loss: 1 } } }],
   },
   properties: [BOOKED_ONCE],
   lanes: ['nora', 'A', 'C', 'B', 'bob'],
@@ -138,7 +129,7 @@ export const voter = picture.timeline({
     { at: copyReachesC, row: 'C', title: 'C has voted for B.', text: 'It ignores A.', tone: 'waiting' },
   ],
   verdict: () => ['Only Bob gets the table.', 'Nora’s booking reaches C first, but from the old leader.'],
-  caption: 'Only the link between A and B is cut.',
+  caption: 'No message gets from A to B, or back.',
   checks: [
     {
       expect: [

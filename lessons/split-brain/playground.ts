@@ -48,11 +48,15 @@ export default definePlayground({
     },
     {
       id: 'fence-an-empty-table',
-      text: '“Full fence” never books a table twice. Make it refuse Nora, although Bob doesn’t get the table either.',
-      hint: 'Freeze A for 2.4 s, and watch the fence hold. Then restart B between its read and its write.',
+      text: '“Full fence” stops every double booking here. Make it refuse Nora, although Bob gets no table either.',
+      hint: 'Freeze A for 2.4 s, and watch the fence hold. Then lose all of the storage’s replies to B.',
       conclusion: 'The fence holds, at a price: it stops the old leader even if the new one fails.',
       needs: [{ row: 'full-fence', node: 'nora', tag: 'empty' }],
-      solution: [{ type: 'set', slider: 'freeze', value: 2400 }, 2, { type: 'act', action: 'restart' }],
+      solution: [
+        { type: 'set', slider: 'freeze', value: 2400 },
+        2,
+        { type: 'set', slider: 'loss', value: 100 },
+      ],
     },
   ],
 });

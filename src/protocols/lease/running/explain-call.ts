@@ -33,10 +33,9 @@ const markLeaseEnd = (call: LoggedCall) =>
   mark('lock', getLeaseEndUs(call), `${call.server}’s lease ends`, 'waiting');
 
 const describeFreeze = ({ server, freeze }: LoggedCall) =>
-  freeze ? `Server ${server} checked its lease, and then froze for ${formatDuration(freeze.delayUs)}.` : '';
+  freeze ? `Server ${server} froze for ${formatDuration(freeze.delayUs)} after its check.` : '';
 
-const describeEmpty = ({ table }: LoggedCall) =>
-  isEmpty(table) ? 'Neither guest heard “yes”, so the table stayed empty.' : '';
+const describeEmpty = ({ table }: LoggedCall) => (isEmpty(table) ? 'The table was left empty.' : '');
 
 const join = (...sentences: string[]) => sentences.filter(Boolean).join(' ');
 

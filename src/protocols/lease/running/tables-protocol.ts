@@ -4,12 +4,13 @@
  */
 
 import { type Context, defineProtocol, type Micros, type NodeId, nodeId, type Role } from '#/engine/sim';
+import { capitalize } from '#/engine/text';
 import { lease } from '..';
 import type { LockState } from '../lock-service';
 import { shouldReject } from '../storage';
-import type { Booking, LeaseDisk, LeaseParams, Lock } from '../types';
+import type { Booking, BookingRequest, LeaseDisk, LeaseParams, Lock } from '../types';
 
-type Call = { readonly call: string; readonly guest: string; readonly table: number };
+type Call = Omit<BookingRequest, 'via'> & { readonly table: number };
 export type Answer = 'yes' | 'taken' | 'refused' | 'lease is over';
 
 export interface TablesMessages {
@@ -48,7 +49,12 @@ const guest: TablesRole<{ call: string | null }> = {
   init: () => ({ call: null }),
   onInvoke(ctx, state, { id, value }) {
     state.call = id;
-    ctx.send(nodeId(HOMES[ctx.self] ?? ''), 'request', { call: id, guest: ctx.self, table: Number(value) });
+    ctx.send(nodeId(HOMES[ctx.self] ?? ''), 'request', {
+      call: id,
+      guest: capitalize(ctx.self),
+      client: ctx.self,
+      table: Number(value),
+    });
     ctx.after('timeout', ctx.params.timeoutUs, id);
   },
   onMessage(ctx, state, { kind, body }) {
@@ -82,7 +88,7 @@ function finishJob(
 ): void {
   state.job = null;
   ctx.send(LOCK, 'release', { token });
-  ctx.send(nodeId(request.guest), 'answer', { ...request, answer });
+  ctx.send(request.client, 'answer', { ...request, answer });
 }
 
 const server: TablesRole<TablesServerState> = {

@@ -54,7 +54,6 @@ const plays = [
   ...cross([1000, 1500, 2500], [800, 1800, 2800]).map(([lease, freeze]) =>
     play(set('lease', lease), set('freeze', freeze), set('loss', 25), 16, { type: 'repair' }, 3),
   ),
-  play(set('freeze', 2400), { type: 'act', action: 'restart' }, 3),
 ];
 const runs = plays.flatMap(({ session, runs: recorded }) =>
   recorded.map((run, row) => ({
@@ -123,7 +122,7 @@ function listClaims(call: Call, trace: readonly Entry[], checks: string): Claim[
   };
   const claims: [string, Claim[1]][] = [
     [
-      `Server (A|B) checked its lease, and then froze for ${TIME}`,
+      `Server (A|B) froze for ${TIME} after its check`,
       (server, time) => {
         expect(server).toBe(older.server);
         expect(older.checkedAt).toBeLessThan(older.endsAtUs);
@@ -175,7 +174,7 @@ function listClaims(call: Call, trace: readonly Entry[], checks: string): Claim[
         expect(Number(token)).toBeGreaterThan(call.token);
       },
     ],
-    ['Neither guest heard “yes”, so the table stayed empty', () => expect(call.isEmpty).toBe(true)],
+    ['The table was left empty', () => expect(call.isEmpty).toBe(true)],
     [
       `Server (A|B) read “free” ${TIME} after its lease began`,
       (server, time) => {

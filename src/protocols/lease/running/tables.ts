@@ -1,6 +1,5 @@
 /** A restaurant where one table after another becomes free, and both guests want each. Its designs differ in `checks`. */
 
-import { createLossSlider } from '#/engine/running/network-sliders';
 import type { Reading, RunningSystem, Slider } from '#/engine/running/running-system';
 import { constantLatency, defineScenario, link } from '#/engine/scenario/builders';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
@@ -11,7 +10,7 @@ import { lease } from '..';
 import frozenLease from '../scenarios/frozen-lease';
 import { MESSAGE_NOUNS } from './explain-call';
 import { createTablesJudge, type TablesFacts, type TablesTag } from './tables-judge';
-import { HOMES, type TablesMessages, tablesProtocol } from './tables-protocol';
+import { HOMES, tablesProtocol } from './tables-protocol';
 import { tablesScene } from './tables-scene';
 
 const LOCK_TRIP_US = 200 * ms;
@@ -52,7 +51,7 @@ const scenario = defineScenario({
 });
 
 const setDuration = (param: string): Pick<Slider, 'format' | 'getCommands'> => ({
-  format: (durationMs) => `${durationMs / 1000} s`,
+  format: (durationMs) => formatDuration(durationMs * ms),
   getCommands: (durationMs) => [{ verb: 'set', param, value: durationMs * ms }],
 });
 
@@ -89,24 +88,10 @@ export const tables: RunningSystem<TablesFacts, TablesTag> = {
     refused: { isTotal: true, read: ({ refusedCount }) => readCount(refusedCount) },
     empty: { isTotal: true, read: ({ emptyCount }) => readCount(emptyCount) },
   },
-  actions: {
-    restart: {
-      label: 'Restart B after it reads “free”',
-      requests: [],
-      react(entry) {
-        if (entry.type !== 'delivered' || entry.kind !== 'table' || entry.to !== 'B') return [];
-        if (!(entry.body as TablesMessages['table']).isFree) return [];
-        const node = nodeId('B');
-        return [
-          { verb: 'crash', node, disk: 'kept' },
-          { verb: 'restart', node },
-        ];
-      },
-    },
-  },
+  actions: {},
   sliders: {
     freeze: {
-      label: 'A freezes for',
+      label: 'A’s freeze',
       min: 0,
       max: 2800,
       step: 200,
@@ -130,9 +115,23 @@ export const tables: RunningSystem<TablesFacts, TablesTag> = {
         };
       },
     },
-    loss: createLossSlider(STORAGE_LINKS),
+    loss: {
+      label: 'Loss to B',
+      min: 0,
+      max: 100,
+      step: 25,
+      defaultValue: 0,
+      format: (percent) => `${percent} %`,
+      getCommands: (percent) => [
+        {
+          verb: 'rule',
+          links: [{ from: nodeId('storage'), to: nodeId('B') }],
+          rules: { loss: percent / 100 },
+        },
+      ],
+    },
   },
-  crashable: { A: [-14, 46], B: [14, 46] },
+  crashable: { A: [-14, 48], B: [14, 48] },
   cuttable: STORAGE_LINKS,
   createJudge: createTablesJudge,
 };

@@ -28,7 +28,7 @@ export const STEP_SPEECH = {
 } as const;
 
 /** Tokens are drawn only where the storage looks at them. */
-const usesTokens = ({ checks }: SceneRun['params']) => checks !== 'nothing' && checks !== 'free table';
+export const usesTokens = ({ checks }: SceneRun['params']) => checks !== 'nothing' && checks !== 'free table';
 
 function formatHolder(holder: LockState['holder'] | undefined, getName: SceneRun['getName']): string {
   if (holder === null) return 'no lease';
@@ -50,34 +50,8 @@ export function drawLock({ at, getName }: SceneRun, lock: NodeView): Mark[] {
   return marks;
 }
 
-/** Draws a server that believes that it has the lease with this token. */
-export function drawLeader({ at, params }: SceneRun, node: string, token: number): Mark[] {
-  const hasToken = usesTokens(params);
-  const marks: Mark[] = [
-    { type: 'body', node, tone: 'ok' },
-    {
-      type: 'glyph',
-      node,
-      at: at(node, hasToken ? -13 : 0, 5),
-      glyph: 'crown',
-      size: 24,
-      alt: 'acts as leader',
-    },
-  ];
-  if (hasToken)
-    marks.push({
-      type: 'text',
-      node,
-      at: at(node, 14, 6),
-      text: `#${token}`,
-      alt: `token ${token}`,
-      tone: 'ok',
-    });
-  return marks;
-}
-
 function drawServer(run: SceneRun, server: NodeView): Mark[] {
-  const { at, history, getName } = run;
+  const { at, history, params, getName } = run;
   const node = server.id;
   const state = getNodeState<ServerState>(server);
   const [job] = state?.jobs ?? [];
@@ -111,7 +85,29 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
       tone: hasLease ? 'ok' : 'plain',
     },
   );
-  return hasLease ? [...marks, ...drawLeader(run, node, job.token)] : marks;
+  if (!hasLease) return marks;
+  const hasToken = usesTokens(params);
+  marks.push(
+    { type: 'body', node, tone: 'ok' },
+    {
+      type: 'glyph',
+      node,
+      at: at(node, hasToken ? -13 : 0, 5),
+      glyph: 'crown',
+      size: 24,
+      alt: 'acts as leader',
+    },
+  );
+  if (hasToken)
+    marks.push({
+      type: 'text',
+      node,
+      at: at(node, 14, 6),
+      text: `#${job.token}`,
+      alt: `token ${job.token}`,
+      tone: 'ok',
+    });
+  return marks;
 }
 
 /** Draws the storage with the guests for whom it has booked the table. */
