@@ -1,4 +1,4 @@
-import { ms, now, pause as pauseNode, resume, run, second, type Variant } from '#/course/author';
+import { bothWays, ms, now, pause as pauseNode, resume, run, second, type Variant } from '#/course/author';
 import {
   control,
   type PictureCard,
@@ -59,20 +59,26 @@ export const sides = picture.quorums({
   ],
 });
 
+const labelToC =
+  (label: string) =>
+  ({ to }: { to: string }) =>
+    to === 'C' ? label : null;
+const majorityMessages = {
+  elect: labelToC('may I lead?'),
+  vote: 'vote',
+  book: 'table?',
+  store: labelToC('store'),
+  stored: 'ok',
+  answer: 'yes',
+};
+
 export const majority = picture.timeline({
   variant: variants.majority,
   properties: [BOOKED_ONCE],
   lanes: ['nora', 'A', 'C', 'B', 'bob'],
   from: second,
   until: 4600 * ms,
-  messages: {
-    elect: ({ to }) => (to === 'C' ? 'may I lead?' : null),
-    vote: 'vote',
-    book: 'table?',
-    store: ({ to }) => (to === 'C' ? 'store' : null),
-    stored: 'ok',
-    answer: 'yes',
-  },
+  messages: majorityMessages,
   bands: leaderBands,
   notes: [
     {
@@ -97,6 +103,38 @@ export const majority = picture.timeline({
   checks: [
     {
       expect: [
+        run.counts('bookings', 1),
+        run.endsWith('bob-books', 'ok'),
+        run.endsWith('nora-books', 'unknown'),
+      ],
+    },
+  ],
+});
+
+const copyReachesC = { type: 'delivered', from: 'A', to: 'C', kind: 'store' } as const;
+
+export const voter = picture.timeline({
+  variant: {
+    knobs: { partition: 0, majority: true },
+    // A cut would be drawn as a line between A and C.
+    script: [{ at: second, command: { verb: 'rule', links: bothWays('A', 'B'), rules: { loss: 1 } } }],
+  },
+  properties: [BOOKED_ONCE],
+  lanes: ['nora', 'A', 'C', 'B', 'bob'],
+  from: second,
+  until: 4600 * ms,
+  messages: majorityMessages,
+  bands: leaderBands,
+  notes: [
+    { at: copyReachesC, row: 'C', title: 'C has voted for B.', text: 'It ignores A.', tone: 'waiting' },
+  ],
+  verdict: () => ['Only Bob gets the table.', 'Nora’s booking reaches C first, but from the old leader.'],
+  caption: 'No message gets from A to B, or back.',
+  checks: [
+    {
+      expect: [
+        run.inOrder({ type: 'sent', from: 'C', to: 'B', kind: 'vote' }, copyReachesC),
+        run.inOrder(copyReachesC, { ...copyReachesC, from: 'B' }),
         run.counts('bookings', 1),
         run.endsWith('bob-books', 'ok'),
         run.endsWith('nora-books', 'unknown'),
