@@ -1,4 +1,4 @@
-/** What the puzzles and the sandbox both ask about a run. */
+/** What the puzzles and their timelines ask about a run. */
 
 import { anyOf, keyMoment, run } from '#/course/author';
 
@@ -23,9 +23,4 @@ export const raisesFalseAlarm = keyMoment(
   { after: deadVerdict },
   'Server {falseAlarmServer} is alive, but its silence gets it declared dead.',
   hasFalseAlarm,
-);
-export const stopsOrders = keyMoment(
-  { after: orderStop },
-  'A silent server gets no more orders, but isn’t restarted.',
-  run.counts('declared', 0),
 );

@@ -93,12 +93,3 @@ export const orderTimeline = defineTimeline({
   ],
   marks: [...verdicts, ...routing],
 });
-
-/** Shows whether B's missed answers come in a row. */
-export const silenceTimeline = defineTimeline({
-  ...longTimeline,
-  lanes: { monitor: 'Monitor', B: 'B' },
-  arrows: answers.filter(({ on }) => on.from === 'B'),
-  bars: timeline.bars.filter(({ from }) => from.node === 'B'),
-  marks: [{ on: timeoutOf('B'), label: 'miss', tone: 'failed' }, ...verdicts, comeback],
-});

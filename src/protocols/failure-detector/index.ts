@@ -85,7 +85,7 @@ function describePeers(peers: readonly [string, Peer][]): string {
     : peers.map(([name, peer]) => describePeer(name, peer)).join('; ');
 }
 
-const monitor: DetectorRole<MonitorState> = {
+export const monitor: DetectorRole<MonitorState> = {
   init(ctx): MonitorState {
     ctx.after('heartbeat', ctx.params.initialDelayUs);
     return { peers: {}, idOffset: 0 };
@@ -126,12 +126,12 @@ const monitor: DetectorRole<MonitorState> = {
   },
 };
 
-interface ResponderState {
+export interface ResponderState {
   answered: number;
   pending: number;
 }
 
-const responder: DetectorRole<ResponderState> = {
+export const responder: DetectorRole<ResponderState> = {
   init: (): ResponderState => ({ answered: 0, pending: 0 }),
   onMessage(ctx, state, message) {
     if (message.kind === 'order')

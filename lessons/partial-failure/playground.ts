@@ -1,0 +1,61 @@
+import { definePlayground } from '#/course/author';
+import { LONG_LIMIT, monitoredShop, SHORT_LIMIT } from '#/protocols/failure-detector/running/monitored-shop';
+
+export default definePlayground({
+  system: monitoredShop,
+  rows: [
+    {
+      id: 'short',
+      label: '2 misses',
+      rule: 'After 2 misses in a row, a server is called dead, and gets no orders.',
+      params: { limit: SHORT_LIMIT, readinessLimit: SHORT_LIMIT },
+    },
+    {
+      id: 'long',
+      label: '10 misses',
+      rule: 'After 10 misses in a row, a server is called dead, and gets no orders.',
+      params: { limit: LONG_LIMIT, readinessLimit: LONG_LIMIT },
+    },
+    {
+      id: 'both',
+      label: 'Two limits',
+      rule: 'After 2 misses in a row, a server gets no orders. After 10, it is called dead.',
+      params: { limit: LONG_LIMIT, readinessLimit: SHORT_LIMIT },
+    },
+  ],
+  sliders: ['pause', 'loss'],
+  meters: [
+    { type: 'gauge', label: 'false alarms', gauge: 'falseAlarms' },
+    { type: 'gauge', label: 'stuck or rejected', gauge: 'heldUp' },
+    { type: 'gauge', label: 'crash unreported', gauge: 'unreported' },
+  ],
+  goals: [
+    {
+      id: 'dead-server-works',
+      text: 'Make a server take an order while “2 misses” calls it dead.',
+      hint: 'Let B pause for 3 s. An order that arrives during a pause waits there.',
+      conclusion: '“Dead” is only the monitor’s note. It doesn’t stop the server from working.',
+      needs: [{ row: 'short', tag: 'taken-while-dead' }],
+      solution: [{ type: 'set', slider: 'pause', value: 3000 }],
+    },
+    {
+      id: 'trusted-too-soon',
+      text: 'Make “Two limits” stop a server’s orders, and then trust it too soon, so that an order gets stuck.',
+      hint: 'Lose half of the messages on B’s link. Now and then, an answer still gets through.',
+      conclusion: 'One answer erases all misses, but it doesn’t prove that the trouble is over.',
+      needs: [{ row: 'both', tag: 'flap' }],
+      solution: [{ type: 'set', slider: 'loss', value: 50 }],
+    },
+    {
+      id: 'no-server-left',
+      text: 'Make “Two limits” reject an order that “10 misses” delivers, with no server called dead.',
+      hint: 'Raise the delay until both servers’ answers miss the timeout. Orders still arrive.',
+      conclusion: 'No server is called dead. The price: if both miss answers, neither gets orders.',
+      needs: [
+        { row: 'both', tag: 'rejected-without-verdict' },
+        { row: 'long', tag: 'right', isSameRequest: true },
+      ],
+      solution: [{ type: 'set', slider: 'delay', value: 280 }],
+    },
+  ],
+});

@@ -1,0 +1,221 @@
+/** Judges a running shop: what becomes of each order, and whether the monitor's verdicts were true when it came. */
+
+import { greatest } from 'd3-array';
+import { getMessageKey } from '#/engine/running/message-key';
+import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
+import type { Entry, EntryOf, Micros, Params } from '#/engine/sim';
+import { second } from '#/engine/units';
+import type { PeerVerdict } from '../types';
+import { explainOrder, explainVerdict } from './explain';
+import { type Exchange, type Fate, getVerdictStatus, type OrderRecord, type ServerRecord } from './records';
+import { getTurn, ORDER_TIMER, SERVERS, TICK_TIMERS } from './roles';
+
+/** Longer than the longest pause and a round trip. */
+const KEPT_US = 8 * second;
+/** A server flaps if an order gets stuck there that is sent this soon after its orders have started again. */
+const FLAP_US = 2 * second;
+const DROP_FATES: Readonly<Record<EntryOf<'dropped'>['reason'], Fate>> = {
+  lost: 'lost',
+  cut: 'cut',
+  'receiver down': 'down',
+  'queue full': 'lost',
+  'dropped manually': 'lost',
+};
+
+/**
+ * `taken-while-dead`: a server took the order while it was called dead. `flap`: see `FLAP_US`.
+ * `rejected-without-verdict`: no server was called dead.
+ */
+export type ShopTag = Status | 'taken-while-dead' | 'flap' | 'rejected-without-verdict';
+
+export interface ShopFacts {
+  readonly servers: readonly ServerRecord[];
+  readonly falseAlarmCount: number;
+  /** Orders that got stuck or were rejected. */
+  readonly heldUpCount: number;
+  /** The time up to `atUs` in which some server was down, but not called dead. */
+  readonly unreported: { readonly totalUs: Micros; readonly atUs: Micros };
+}
+
+export const isUnreported = ({ truth, isCalledDead }: ServerRecord) => truth === 'crashed' && !isCalledDead;
+
+export const getUnreportedUs = ({ servers, unreported }: ShopFacts, nowUs: Micros): Micros =>
+  unreported.totalUs + (servers.some(isUnreported) ? nowUs - unreported.atUs : 0);
+
+/** One bar stands for both verdicts, and tells of the server with the most news. */
+const rankNews = (server: ServerRecord): number =>
+  ['right', 'unsynced', 'wrong'].indexOf(getVerdictStatus(server)) * 4 +
+  Number(server.misses > 0) * 2 +
+  Number(server.truth !== 'running');
+
+function listOrderTags({ servers, exchange, comeback, isStuck, taken }: OrderRecord): ShopTag[] {
+  if (!exchange) return servers.some(({ isCalledDead }) => isCalledDead) ? [] : ['rejected-without-verdict'];
+  const tags: ShopTag[] = taken?.isCalledDead ? ['taken-while-dead'] : [];
+  return isStuck && comeback ? [...tags, 'flap'] : tags;
+}
+
+export function createShopJudge(
+  params: Params,
+  report: (outcome: Outcome<ShopTag>) => void,
+): RunningJudge<ShopFacts> {
+  /** Questions by their server and ID, and orders by their ID. */
+  const exchanges = new Map<string, Exchange>();
+  const underWay = new Map<string, Exchange>();
+  let orders: OrderRecord[] = [];
+  let facts: ShopFacts = {
+    servers: SERVERS.map((id) => ({
+      id,
+      truth: 'running',
+      sinceUs: 0,
+      misses: 0,
+      isCalledDead: false,
+      isFalseAlarm: false,
+      question: null,
+      miss: null,
+      comeback: null,
+    })),
+    falseAlarmCount: 0,
+    heldUpCount: 0,
+    unreported: { totalUs: 0, atUs: 0 },
+  };
+
+  const getServer = (id: string | null) => facts.servers.find((server) => server.id === id) as ServerRecord;
+
+  function update(id: string, atUs: Micros, change: Partial<ServerRecord>): void {
+    facts = {
+      ...facts,
+      unreported: { totalUs: getUnreportedUs(facts, atUs), atUs },
+      servers: facts.servers.map((server) => (server.id === id ? { ...server, ...change } : server)),
+    };
+  }
+
+  function reportOrder(order: OrderRecord, status: Status, endUs: Micros): void {
+    const { id, startUs } = order;
+    const listTags = () => [status, ...listOrderTags(order)];
+    report({ id, node: 'monitor', startUs, endUs, status, listTags, explain: () => explainOrder(order) });
+  }
+
+  function holdUp(order: OrderRecord, status: Status, atUs: Micros): void {
+    facts = { ...facts, heldUpCount: facts.heldUpCount + 1 };
+    reportOrder(order, status, atUs);
+  }
+
+  function onInvoked({ op: id, value, at }: EntryOf<'invoked'>): void {
+    for (const [key, { sentUs }] of exchanges) if (sentUs < at - KEPT_US) exchanges.delete(key);
+    const { servers } = facts;
+    orders = orders.filter(({ startUs }) => startUs >= at - KEPT_US);
+    orders.push({
+      id,
+      startUs: at,
+      turn: getTurn(Number(value)),
+      servers,
+      exchange: null,
+      comeback: null,
+      pausedUs: null,
+      isStuck: false,
+      taken: null,
+    });
+    const server = greatest(servers, rankNews) as ServerRecord;
+    const status = getVerdictStatus(server);
+    report({
+      id: `verdicts at ${id}`,
+      node: server.id,
+      startUs: at,
+      endUs: at,
+      status,
+      listTags: () => [status],
+      explain: () => explainVerdict(server, servers, at),
+    });
+  }
+
+  function onSent(sent: EntryOf<'sent'>): void {
+    const leg = sent.kind as Exchange['leg'];
+    const server = leg === 'answer' ? sent.from : sent.to;
+    const key = leg === 'order' ? `order ${sent.body}` : `${server} ${sent.body}`;
+    const exchange = exchanges.get(key) ?? { server, sentUs: sent.at, entries: [], leg, fate: 'under way' };
+    exchange.entries.push(sent);
+    exchange.leg = leg;
+    exchange.fate = 'under way';
+    exchanges.set(key, exchange);
+    underWay.set(getMessageKey(sent), exchange);
+    if (leg === 'question') update(server, sent.at, { question: exchange });
+    if (leg !== 'order') return;
+    const order = orders.at(-1) as OrderRecord;
+    const { comeback } = getServer(server);
+    order.exchange = exchange;
+    if (comeback && sent.at - comeback.atUs <= FLAP_US) order.comeback = comeback;
+  }
+
+  /** The monitor gets an answer, or a server turns to a question or an order. */
+  function receive(exchange: Exchange, atUs: Micros): void {
+    const { id, truth, sinceUs, question, misses, comeback, isCalledDead } = getServer(exchange.server);
+    const order = orders.find((other) => other.exchange === exchange);
+    exchange.fate = exchange.leg !== 'answer' && truth === 'paused' ? 'paused' : 'arrived';
+    if (order && exchange.fate === 'paused') order.pausedUs = sinceUs;
+    else if (order) {
+      order.taken = { atUs, isCalledDead };
+      reportOrder(order, order.isStuck ? 'unknown' : 'right', atUs);
+    } else if (exchange.leg === 'answer' && exchange === question) {
+      const wasStopped = misses >= Number(params.readinessLimit);
+      update(id, atUs, {
+        misses: 0,
+        miss: null,
+        comeback: wasStopped ? { atUs, misses, question } : comeback,
+      });
+    }
+  }
+
+  function onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {
+    const exchange = underWay.get(getMessageKey(end)) as Exchange;
+    underWay.delete(getMessageKey(end));
+    exchange.entries.push(end);
+    if (end.type === 'dropped') exchange.fate = DROP_FATES[end.reason];
+    else receive(exchange, end.at);
+  }
+
+  function setTruth({ node, at }: Entry, truth: ServerRecord['truth']): void {
+    const { id, truth: previous, isFalseAlarm } = getServer(node);
+    if (truth === previous) return;
+    update(id, at, { truth, sinceUs: at, isFalseAlarm: isFalseAlarm && truth !== 'crashed' });
+    for (const exchange of exchanges.values()) {
+      if (exchange.server !== id || exchange.fate !== 'paused') continue;
+      if (truth === 'crashed') exchange.fate = 'down';
+      else receive(exchange, at);
+    }
+  }
+
+  function onVerdict({ peer, status }: PeerVerdict, atUs: Micros): void {
+    const isCalledDead = status === 'dead';
+    const isFalseAlarm = isCalledDead && getServer(peer).truth !== 'crashed';
+    update(peer, atUs, { isCalledDead, isFalseAlarm });
+    facts = { ...facts, falseAlarmCount: facts.falseAlarmCount + Number(isFalseAlarm) };
+  }
+
+  function onTimer({ name, at }: EntryOf<'timer fired'>): void {
+    const order = orders.at(-1);
+    if (name === ORDER_TIMER && order && !order.taken) {
+      order.isStuck = true;
+      holdUp(order, 'unknown', at);
+    }
+    const server = facts.servers.find(({ id }) => name === `wait for ${id}`);
+    if (server?.question)
+      update(server.id, at, { misses: server.misses + 1, miss: { ...server.question, atUs: at } });
+  }
+
+  return {
+    onEntry(entry) {
+      if (entry.type === 'sent') onSent(entry);
+      else if (entry.type === 'delivered' || entry.type === 'dropped') onMessageEnd(entry);
+      else if (entry.type === 'invoked') onInvoked(entry);
+      else if (entry.type === 'completed' && entry.outcome === 'failed')
+        holdUp(orders.at(-1) as OrderRecord, 'error', entry.at);
+      else if (entry.type === 'timer fired') onTimer(entry);
+      else if (entry.type === 'persisted' && entry.append)
+        onVerdict(entry.value as unknown as PeerVerdict, entry.at);
+      else if (entry.type === 'crashed') setTruth(entry, 'crashed');
+      else if (entry.type === 'timer set' && entry.node !== 'monitor')
+        setTruth(entry, entry.name === TICK_TIMERS.paused ? 'paused' : 'running');
+    },
+    getFacts: () => facts,
+  };
+}
