@@ -191,7 +191,7 @@ export function createShopJudge(
     facts = { ...facts, falseAlarmCount: facts.falseAlarmCount + Number(isFalseAlarm) };
   }
 
-  function onTimer({ name, at }: EntryOf<'timer fired'>): void {
+  function onTimer(name: string, at: Micros): void {
     const order = orders.at(-1);
     if (name === ORDER_TIMER && order && !order.taken) {
       order.isStuck = true;
@@ -209,7 +209,7 @@ export function createShopJudge(
       else if (entry.type === 'invoked') onInvoked(entry);
       else if (entry.type === 'completed' && entry.outcome === 'failed')
         holdUp(orders.at(-1) as OrderRecord, 'error', entry.at);
-      else if (entry.type === 'timer fired') onTimer(entry);
+      else if (entry.type === 'timer fired') onTimer(entry.name, entry.at);
       else if (entry.type === 'persisted' && entry.append)
         onVerdict(entry.value as unknown as PeerVerdict, entry.at);
       else if (entry.type === 'crashed') setTruth(entry, 'crashed');
