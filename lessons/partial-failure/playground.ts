@@ -6,13 +6,13 @@ export default definePlayground({
   rows: [
     {
       id: 'short',
-      label: '2 misses',
+      label: 'Hasty',
       rule: 'After 2 misses in a row, a server is called dead, and gets no orders.',
       params: { limit: SHORT_LIMIT, readinessLimit: SHORT_LIMIT },
     },
     {
       id: 'long',
-      label: '10 misses',
+      label: 'Patient',
       rule: 'After 10 misses in a row, a server is called dead, and gets no orders.',
       params: { limit: LONG_LIMIT, readinessLimit: LONG_LIMIT },
     },
@@ -23,7 +23,7 @@ export default definePlayground({
       params: { limit: LONG_LIMIT, readinessLimit: SHORT_LIMIT },
     },
   ],
-  sliders: ['pause', 'loss'],
+  sliders: ['pause', 'delay'],
   meters: [
     { type: 'gauge', label: 'false alarms', gauge: 'falseAlarms' },
     { type: 'gauge', label: 'stuck or rejected', gauge: 'heldUp' },
@@ -32,7 +32,7 @@ export default definePlayground({
   goals: [
     {
       id: 'dead-server-works',
-      text: 'Make a server take an order while “2 misses” calls it dead.',
+      text: 'Make a server take an order while “Hasty” calls it dead.',
       hint: 'Let B pause for 3 s. An order that arrives during a pause waits there.',
       conclusion: '“Dead” is only the monitor’s note. It doesn’t stop the server from working.',
       needs: [{ row: 'short', tag: 'taken-while-dead' }],
@@ -41,16 +41,22 @@ export default definePlayground({
     {
       id: 'trusted-too-soon',
       text: 'Make “Two limits” stop a server’s orders, and then trust it too soon, so that an order gets stuck.',
-      hint: 'Lose half of the messages on B’s link. Now and then, an answer still gets through.',
+      hint: 'Cut B’s link until its orders stop. Heal it, and cut it again as soon as B is “alive”.',
       conclusion: 'One answer erases all misses, but it doesn’t prove that the trouble is over.',
       needs: [{ row: 'both', tag: 'flap' }],
-      solution: [{ type: 'set', slider: 'loss', value: 50 }],
+      solution: [
+        { type: 'cut', link: 'monitor-B' },
+        4,
+        { type: 'heal', link: 'monitor-B' },
+        3,
+        { type: 'cut', link: 'monitor-B' },
+      ],
     },
     {
       id: 'no-server-left',
-      text: 'Make “Two limits” reject an order that “10 misses” delivers, with no server called dead.',
+      text: 'Make “Two limits” reject an order that “Patient” delivers, with no server called dead.',
       hint: 'Raise the delay until both servers’ answers miss the timeout. Orders still arrive.',
-      conclusion: 'No server is called dead. The price: if both miss answers, neither gets orders.',
+      conclusion: 'No server is called dead. The price: if both seem silent, neither gets orders.',
       needs: [
         { row: 'both', tag: 'rejected-without-verdict' },
         { row: 'long', tag: 'right', isSameRequest: true },

@@ -104,7 +104,7 @@ it('names the limit that each pause and delay crosses', () => {
     ) as number;
     const { text, isCrossed } = shop.sliders.pause?.describeLimit?.(session.settings.values) ?? {};
     expect(isCrossed).toBe(longest > 0);
-    if (text?.startsWith('A pause'))
+    if (text?.startsWith('Each pause'))
       expect(text).toContain(`causes ${[LONG_LIMIT, SHORT_LIMIT].find((limit) => longest >= limit)} misses`);
   }
 });

@@ -96,7 +96,7 @@ function describeLimit({ delay = 0, pause = 0 }: SliderValues) {
   if (pause === 0) return { text: `No answer within ${timeout} is a miss.`, isCrossed: false };
   const limit = pause * ms > LONG_LIMIT * INTERVAL_US ? LONG_LIMIT : SHORT_LIMIT;
   return {
-    text: `A pause of ${formatDuration(pause * ms)} causes ${limit} misses or more.`,
+    text: `Each pause of ${formatDuration(pause * ms)} causes ${limit} misses or more.`,
     isCrossed: true,
   };
 }
@@ -134,7 +134,7 @@ export const monitoredShop: RunningSystem<ShopFacts, ShopTag> = {
   ],
   statusNames: {
     right: 'fine',
-    wrong: 'false alarm',
+    wrong: 'false “dead”',
     unsynced: 'outdated',
     unknown: 'stuck',
     error: 'rejected',

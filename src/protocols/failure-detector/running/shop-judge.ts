@@ -13,7 +13,7 @@ import { getTurn, ORDER_TIMER, SERVERS, TICK_TIMERS } from './roles';
 /** Longer than the longest pause and a round trip. */
 const KEPT_US = 8 * second;
 /** A server flaps if an order gets stuck there that is sent this soon after its orders have started again. */
-const FLAP_US = 2 * second;
+const FLAP_US = 3 * second;
 const DROP_FATES: Readonly<Record<EntryOf<'dropped'>['reason'], Fate>> = {
   lost: 'lost',
   cut: 'cut',

@@ -94,7 +94,7 @@ export function readShop(trace: readonly Entry[], limits: { limit: number; readi
     const takenUs = turn && turn.type !== 'crashed' ? turn.at : Infinity;
     const hasWaited = order?.fate === 'delivered' && turn !== order.end;
     const comeback = listPast(server, now.at).findLast(
-      ({ at, erased }) => erased >= limits.readinessLimit && at >= now.at - 2_000_000,
+      ({ at, erased }) => erased >= limits.readinessLimit && at >= now.at - 3_000_000,
     );
     const isStuck = takenUs > now.at + TIMEOUT_US;
     const isTakenDead = takenUs < Infinity && isCalledDead(server, takenUs);
