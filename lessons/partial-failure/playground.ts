@@ -54,9 +54,9 @@ export default definePlayground({
     },
     {
       id: 'no-server-left',
-      text: 'Make “Two limits” reject an order that “Patient” delivers, with no server called dead.',
+      text: 'Make “Two limits” reject an order that “Patient” delivers, but call no server dead.',
       hint: 'Raise the delay until both servers’ answers miss the timeout. Orders still arrive.',
-      conclusion: 'No server is called dead. The price: if both seem silent, neither gets orders.',
+      conclusion: '“Two limits” calls no server dead. The price: it skips even the last server.',
       needs: [
         { row: 'both', tag: 'rejected-without-verdict' },
         { row: 'long', tag: 'right', isSameRequest: true },

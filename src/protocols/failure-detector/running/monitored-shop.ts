@@ -178,7 +178,7 @@ export const monitoredShop: RunningSystem<ShopFacts, ShopTag> = {
     },
     loss: { ...createLossSlider([['monitor', 'B']]), label: 'Loss on B’s link', step: 10 },
   },
-  crashable: { A: [0, -39], B: [0, 39] },
+  crashable: { A: [54, -40], B: [54, 40] },
   cuttable: LINKS,
   createJudge: createShopJudge,
 };
