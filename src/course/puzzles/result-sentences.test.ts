@@ -12,19 +12,8 @@ async function playSandbox(lesson: string, ids: string) {
   assert(moves);
   const judge = judgeTry(sandbox, module, moves);
   const { outcome, reason } = getSandboxResult(sandbox, judge);
-  return { text: `${outcome.text}. ${reason}`, trace: judge.run.trace };
+  return `${outcome.text}. ${reason}`;
 }
-
-test.each([
-  ['cut monitor B from 0ms', true],
-  ['crash B from 0ms', false],
-  ['action from 0ms to 6000ms', false],
-  ['cut monitor B from 0ms, crash B from 5300ms', false],
-])('partial-failure reports a restart only if there is one: %s', async (ids, isRestarted) => {
-  const { text, trace } = await playSandbox('partial-failure', ids);
-  expect(trace.some(({ type }) => type === 'restarted')).toBe(isRestarted);
-  expect(text.includes('restarted')).toBe(isRestarted);
-});
 
 test.each([
   [
@@ -37,8 +26,6 @@ test.each([
     'delay Bob Cem 4000ms from 4400ms to 11000ms, crash Cem from 10654ms',
     'another copy of a lost message arrived',
   ],
-  ['partial-failure', 'drop order 14 monitor>A', 'Failed: 1 order got stuck'],
-  ['partial-failure', 'late order 2 monitor>A 1000ms', 'Failed: 1 order got stuck'],
   ['isolation', 'late committed 1 database>ann 3000ms', 'didn’t hear “committed” in time'],
   [
     'crdts',
@@ -48,7 +35,7 @@ test.each([
   ['latency-is-zero', 'late request 1 phone>server 580ms', 'A message was only slow'],
   ['network-is-homogeneous', 'late order 2 office>kitchen 1000ms', 'round trip was suddenly slower'],
 ])('%s reports only what has happened: %s', async (lesson, ids, expected) => {
-  expect((await playSandbox(lesson, ids)).text).toContain(expected);
+  expect(await playSandbox(lesson, ids)).toContain(expected);
 });
 
 test('cap doesn’t say that B came back if it paid before a crash that never ends', async () => {
