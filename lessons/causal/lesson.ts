@@ -64,7 +64,7 @@ export const quiz = [
   ),
   ask.breakingPoint('ordered-links', 'Connections that keep their order', variants.withSlowQuestion, {
     question:
-      'In a chat, Ann asks a question. It reaches Bob after 1 s. He types “Yes.” for 1.4 s, which reaches Cem 1 s later. If Cem still lacks the question 1 s after that, he misreads “Yes.” and deletes data. What is the smallest Ann-to-Cem delay at which that happens?',
+      'In a chat, Ann asks a question. It reaches Bob after 1 s. He types “Yes.” for 1.4 s, which reaches Cem 1 s later. If Cem still lacks the question 1 s after that, he misreads “Yes.” and deletes a table. What is the smallest Ann-to-Cem delay at which that happens?',
     section: 'An answer can overtake its question',
     hints: ['Two paths lead from Ann’s question to Cem’s decision. How long is the path through Bob?'],
     reason:

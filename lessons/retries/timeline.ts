@@ -29,4 +29,4 @@ export const waveChart = {
 } as const;
 
 /** Shows the pauses between the calls of the quiz's 25 phones, beside the outage. */
-export const outageChart = { ...waveChart, stepUs: second, max: 25, band: chart.band };
+export const outageChart = { ...waveChart, stepUs: second, max: 40, band: chart.band };
