@@ -52,7 +52,7 @@ export default definePlayground({
       id: 'out-of-time-order',
       text: '“Lamport” always puts causes first. Make it list a new line above an older one.',
       hint: 'Shop learns Kitchen’s number from “ready”. Raise the delay until the next order starts before “ready” arrives.',
-      conclusion: 'Causes still come first. The price: concurrent lines can be out of time order.',
+      conclusion: 'Causes still come first, but concurrent lines can be out of time order.',
       needs: [{ row: 'lamport', tag: 'out-of-time' }],
       solution: [{ type: 'set', slider: 'delay', value: 80 }],
     },

@@ -26,8 +26,8 @@ export default definePlayground({
   sliders: ['delay', 'read'],
   meters: [
     { type: 'wrong', label: 'impossible' },
-    { type: 'gauge', label: 'Alice', gauge: 'write' },
-    { type: 'gauge', label: 'Bob', gauge: 'read' },
+    { type: 'gauge', label: 'Alice waits', gauge: 'write' },
+    { type: 'gauge', label: 'Bob waits', gauge: 'read' },
   ],
   goals: [
     {
@@ -40,7 +40,7 @@ export default definePlayground({
     },
     {
       id: 'old-on-arrival',
-      text: '“B asks A” is linearizable. Still, make Bob get an old value there, after Alice has heard “done” for a newer one.',
+      text: '“B asks A” is linearizable. Still, make Bob’s answer arrive with an old value, after Alice has heard “done” for a newer one.',
       hint: 'Alice must write while A’s answer travels to Bob. Try a delay of 120 ms, and let Bob read at 210 ms.',
       conclusion: 'A linearizable answer is true at some moment of the read. It can be old on arrival.',
       needs: [{ row: 'forward', node: 'bob', tag: 'overtaken' }],

@@ -59,7 +59,7 @@ export default definePlayground({
       id: 'only-with-ids',
       text: 'Make three shops get the same order wrong, while “Outbox + IDs” sends exactly one lamp.',
       hint: 'Raise the delay, so that retries send extra lamps. Then cut the link for a few seconds, and heal it.',
-      conclusion: 'With an outbox and IDs, this order got exactly one lamp. The price: it left late.',
+      conclusion: 'With an outbox and IDs, the fault made this lamp late, but not lost or doubled.',
       needs: [
         { row: 'ids', tag: 'late' },
         { row: 'once', tag: 'wrong', isSameRequest: true },

@@ -56,7 +56,7 @@ export default definePlayground({
       id: 'no-server-left',
       text: 'Make “Two limits” reject an order that “Patient” delivers, but call no server dead.',
       hint: 'Raise the delay until both servers’ answers miss the timeout. Orders still arrive.',
-      conclusion: '“Two limits” calls no server dead. The price: it skips even the last server.',
+      conclusion: 'No server is called dead yet, but stopping orders early can skip even the last one.',
       needs: [
         { row: 'both', tag: 'rejected-without-verdict' },
         { row: 'long', tag: 'right', isSameRequest: true },

@@ -40,7 +40,7 @@ export default definePlayground({
     },
     {
       id: 'shorten-the-lease',
-      text: 'Freeze and break nothing. Make both servers read “free”, and still book nothing.',
+      text: 'Without a freeze or any other fault, make both servers read “free”, and still book nothing.',
       hint: 'A server checks its lease after its read. Make the lease end before that check.',
       conclusion: 'A short lease speeds up a takeover, but it must leave time for the work.',
       needs: [{ row: 'write-fence', node: 'bob', tag: 'both expired' }],

@@ -31,6 +31,8 @@ export interface TrackedOrder {
   isPending: boolean;
   /** The first “ship”, and the latest few. */
   ships: readonly Flight[];
+  /** All that were sent. */
+  shipCount: number;
   /** The first two that arrived. */
   arrivals: readonly Flight[];
   parcelCount: number;
@@ -136,8 +138,10 @@ export function explainOrder(
     flight,
     flight?.reply,
   ]);
+  const omitsRepeats = order.shipCount > new Set([...order.ships, ...order.arrivals]).size;
   return () => ({
     text,
+    omitsRepeats,
     marks,
     entries: flights.flatMap((flight) => [flight?.sent ?? [], flight?.end ?? []].flat()),
   });

@@ -115,6 +115,7 @@ export function createParcelsJudge(
     if (kind === 'order') order.request = flight;
     else if (kind === 'ship') {
       order.ships = [...order.ships.slice(0, 1), ...order.ships.slice(1).slice(1 - RECENT_SHIPS), flight];
+      order.shipCount++;
       order.isPending = repeatsMessages(params);
     } else if (delivered) delivered.reply = flight;
     judge(order, sent.at);
@@ -171,6 +172,7 @@ export function createParcelsJudge(
           number,
           isPending: false,
           ships: [],
+          shipCount: 0,
           arrivals: [],
           parcelCount: 0,
         });

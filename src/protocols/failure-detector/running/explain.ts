@@ -49,7 +49,7 @@ export function explainVerdict(
       marks: [{ node: 'monitor', at, label: 'both alive', tone: 'ok' }],
     };
   const status = getVerdictStatus(server);
-  const verdict = isCalledDead ? 'called it dead' : 'didn’t call it dead';
+  const verdict = isCalledDead ? 'listed it as dead' : 'didn’t list it as dead';
   const label = isCalledDead ? `“${id} is dead”` : `${id}: ${formatMisses(misses)}`;
   const hasRestarted = status === 'unsynced' && truth !== 'crashed';
   const duration = truth === 'crashed' ? ` for ${formatDuration(at - sinceUs)}` : '';
@@ -113,7 +113,7 @@ export function explainOrder(order: OrderRecord): Explanation {
     const verdict = isCalledDead ? `, while the monitor called ${server} dead` : '';
     sentences.push(`Server ${server} took the order after ${formatDuration(at - startUs)}${verdict}.`);
     marks.push({ node: server, at, label: 'takes order', tone: isStuck ? 'waiting' : 'ok' });
-    if (isCalledDead) marks.push({ node: 'monitor', at, label: `“${server} is dead”`, tone: 'failed' });
+    if (isCalledDead) marks.push({ node: 'monitor', at, label: 'still says “dead”', tone: 'failed' });
   }
   const flap = isStuck ? comeback : null;
   if (flap) marks.push({ node: 'monitor', at: flap.atUs, label: `uses ${server} again`, tone: 'ok' });

@@ -153,8 +153,8 @@ export function readShop(trace: readonly Entry[], limits: { limit: number; readi
       [/[Tt]he monitor counted (\d+) miss(?:es)? for (\w)/, checkMisses],
       [/and (\d+) misses for (\w)/, checkMisses],
       [
-        /and (called|didn’t call) it dead/,
-        (verb) => expect(verb === 'called').toBe(isCalledDead(subject, now.at)),
+        /and (listed|didn’t list) it as dead/,
+        (verb) => expect(verb === 'listed').toBe(isCalledDead(subject, now.at)),
       ],
       [/In fact, both were running/, () => expect(truths).toEqual(['running', 'running'])],
       [/In fact, A was (\w+) and B was (\w+)/, (...said) => expect(said).toEqual(truths)],

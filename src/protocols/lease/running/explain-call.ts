@@ -49,7 +49,7 @@ function explainDouble({ table }: LoggedCall, endUs: Micros, checksTokens: boole
       describeFreeze(older),
       `Its lease of ${formatDuration(getLeaseUs(older))} ran out, and ${newer.server} read “free” too.`,
       checksTokens
-        ? `The storage accepted both bookings, because ${tokens.join(' came before ')}.`
+        ? `The storage accepted both bookings, because the lower token came first: ${tokens.join(', then ')}.`
         : 'The storage checks no tokens, so it accepted both bookings.',
     ),
     entries: [older, newer].flatMap(({ messages }) =>
@@ -92,18 +92,20 @@ function explainExpiry(call: LoggedCall): Explanation {
 }
 
 function explainAnswer(call: LoggedCall): Explanation {
-  const { lock, read, table, write, done } = call.messages;
+  const { request, lock, read, table, write, done } = call.messages;
   const [first, second] = call.table.bookings.map(({ guest }) => getName(guest));
   const waited = formatDuration((lock?.end?.at ?? 0) - call.startUs);
   const isYes = call.ending === 'yes';
+  const isLate = (done?.sent.at ?? 0) > (getLeaseEndUs(call) ?? Infinity);
   return {
     text: join(
-      `Server ${call.server} got the lease after ${waited}, and read “${isYes ? 'free' : 'taken'}”.`,
+      `Server ${call.server} got the lease ${waited} after ${getName(call.guest)} asked, and read “${isYes ? 'free' : 'taken'}”.`,
       `The storage ${isYes ? 'booked' : 'had booked'} table ${call.table.number} for ${first}.`,
       second ? `But then it booked the same table for ${second}.` : '',
+      isLate && !second ? `By then, ${call.server}’s lease had ended, and protected nothing.` : '',
     ),
-    entries: listEntries(lock, read, table, write, done),
-    marks: markFreeze(call),
+    entries: listEntries(request, lock, read, table, write, done),
+    marks: [...markFreeze(call), ...(isLate ? markLeaseEnd(call) : [])],
   };
 }
 

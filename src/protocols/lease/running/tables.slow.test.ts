@@ -144,7 +144,7 @@ function listClaims(call: Call, trace: readonly Entry[], checks: string): Claim[
       },
     ],
     [
-      'The storage accepted both bookings, because #(\\d+) came before #(\\d+)',
+      'The storage accepted both bookings, because the lower token came first: #(\\d+), then #(\\d+)',
       (...tokens) => {
         expect([checks, ...tokens.map(Number)]).toEqual(['write tokens', older.token, newer?.token]);
         expect(booked[0]).toBe(older);
@@ -194,9 +194,9 @@ function listClaims(call: Call, trace: readonly Entry[], checks: string): Claim[
       },
     ],
     [
-      `Server (A|B) got the lease after ${TIME}`,
-      (server, time) => {
-        expect([server, get('lock')?.fate]).toEqual([call.server, 'delivered']);
+      `Server (A|B) got the lease ${TIME} after (Nora|Bob) asked`,
+      (server, time, name) => {
+        expect([server, get('lock')?.fate, toId(name)]).toEqual([call.server, 'delivered', invoked.node]);
         expectTime(time, (get('lock')?.end?.at ?? 0) - invoked.at);
       },
     ],
@@ -208,6 +208,13 @@ function listClaims(call: Call, trace: readonly Entry[], checks: string): Claim[
         expect((had ? booked[0] : call)?.get('done')?.sent.at).toBeLessThanOrEqual(
           had ? call.checkedAt : Infinity,
         );
+      },
+    ],
+    [
+      'By then, (A|B)’s lease had ended, and protected nothing',
+      (server) => {
+        expect(server).toBe(call.server);
+        expect(get('write')?.end?.at).toBeGreaterThan(call.endsAtUs);
       },
     ],
     ['But then it booked the same table for (Nora|Bob)', (name) => expect(toId(name)).toBe(getGuest(1))],

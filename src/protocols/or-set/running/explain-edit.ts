@@ -139,7 +139,7 @@ function explainAddWin(edit: Edit, list: SentList, addition: EditAttempt): Expla
   };
 }
 
-export function explainEdit(edit: Edit, fate: Fate, params: Params): Explanation {
+function explainFate(edit: Edit, fate: Fate, params: Params): Explanation {
   switch (fate.type) {
     case 'arrived':
       return explainArrival(edit, fate.list, fate.isOutdated);
@@ -151,6 +151,11 @@ export function explainEdit(edit: Edit, fate: Fate, params: Params): Explanation
     case 'add won':
       return explainAddWin(edit, fate.list, fate.addition);
   }
+}
+
+export function explainEdit(edit: Edit, fate: Fate, params: Params): Explanation {
+  const drawsResend = 'list' in fate && fate.list.reason === 'resend' && fate.list.sent.from === edit.phone;
+  return { ...explainFate(edit, fate, params), omitsRepeats: edit.resendCount > Number(drawsResend) };
 }
 
 export function explainSkippedEdit(attempt: EditAttempt): Explanation {

@@ -159,7 +159,8 @@ export const shoppingList: RunningSystem<ListFacts, ListTag> = {
       label: 'Edits per minute',
       isSetting: true,
       min: 0,
-      max: 60,
+      // With more, a slow link would keep the last writer from ever merging, and its row would count no harm.
+      max: 30,
       step: 10,
       defaultValue: 30,
       format: String,

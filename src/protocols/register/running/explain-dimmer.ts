@@ -61,7 +61,7 @@ function drawPair(
   const messages = listClientMessages(other).every(isRecent) ? listClientMessages(other) : [];
   const hasEnded = messages.length > 0 && other.completion?.outcome === 'ok';
   return {
-    entries: listEntries([...messages, ...further.filter(isRecent), ...read.messages]),
+    entries: listEntries([...new Set([...messages, ...further.filter(isRecent), ...read.messages])]),
     marks: [
       ...(hasEnded ? [markEnd(other, 'ok')] : []),
       { node: read.client, at: read.startUs, label: 'asks', tone: 'plain' },
@@ -83,7 +83,8 @@ function explainWrongRead(read: LoggedRequest, conflict: Proof): Explanation {
     };
   const update = findUpdate(write) as LoggedMessage;
   return {
-    ...drawPair(read, 'harm', request, [update]),
+    // With the write, the lanes' times count from its start, as the slider's do.
+    ...drawPair(read, 'harm', request, [...listClientMessages(write), update]),
     text: `${start} No single lamp could do that. Server B answered from its own copy, and update ${value} ${describeMissedUpdate(update, 'B')}.`,
   };
 }
