@@ -98,7 +98,7 @@ function writePages(): Plugin {
                     { name: 'author', test: /src[\\/]course[\\/]author[\\/](?!thumbnail)/ },
                     {
                       name: 'ui-hooks',
-                      test: /web[\\/]ui[\\/]use-(?:drag|element-size|media-query|reduced-motion)\.ts$/,
+                      test: /web[\\/]ui[\\/](?:use-(?:drag|element-size|media-query|reduced-motion|is-printing|open-for-print)|attach-units|download-text|fields[\\/]use-range-drag|overlays[\\/]use-popover)\.ts$/,
                     },
                     // These import nothing, and compress better in one file.
                     {
