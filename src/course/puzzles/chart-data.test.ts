@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { runToEnd } from '#/engine/runs/finished-run';
 import type { NodeId } from '#/engine/sim';
-import { withOutage } from '../../../lessons/retries/scenario';
 import { getLessonScenario } from '../results/lesson-results.fixture';
 import type { Chart, DefendPuzzle } from '../schema/puzzle';
 import type { QuestionOf } from '../schema/quiz';
@@ -27,8 +26,10 @@ test('counts each wave by what became of its calls', () => {
   expect(bands).toEqual([{ label: 'down', fromUs: 0, toUs: 2_000_000 }]);
 });
 
-test('shades an outage that a question’s run begins with', () => {
-  const run = runToEnd(getLessonScenario('retries'), module, withOutage(6));
+test('shades an outage that a question’s run begins with', async () => {
+  const { quiz } = await import('../../../lessons/retries/lesson');
+  const { stops } = quiz.find(({ kind }) => kind === 'breaking-point') as QuestionOf<'breaking-point'>;
+  const run = runToEnd(getLessonScenario('retries'), module, stops.find(({ value }) => value === 6)?.variant);
   expect(getChartData(chart, run.history, 0).bands).toEqual([{ label: 'down', fromUs: 0, toUs: 6_000_000 }]);
 });
 
