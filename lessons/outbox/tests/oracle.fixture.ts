@@ -72,7 +72,7 @@ const oracle: SceneOracle = (run) => {
 export default oracle;
 
 export const laneOracle: LaneOracle = ({ node, label, allTexts }) => {
-  // The bar follows Ben's order, which is drawn last.
-  const isInOutbox = allTexts.slice(allTexts.lastIndexOf('Ben')).includes('in outbox');
+  // The only Live puzzle with an outbox follows Ann's order, which is drawn before Ben's.
+  const isInOutbox = allTexts.slice(0, allTexts.lastIndexOf('Ben')).includes('in outbox');
   return label === (node === 'shop' && isInOutbox ? 'outbox' : '');
 };

@@ -121,5 +121,8 @@ const oracle: SceneOracle = (run) => (run.scene === 'lock' ? checkLock(run) : ch
 
 export default oracle;
 
-export const laneOracle: LaneOracle = ({ node, label, marks }) =>
-  label === (hasCrown(marks, node) ? 'leads' : '');
+export const laneOracle: LaneOracle = ({ node, label, texts, allTexts, marks }) => {
+  if (!allTexts.includes('Lock service')) return label === (hasCrown(marks, node) ? 'leads' : '');
+  // A lease is a bar on the lock's lane. A crown there is only what a server believes.
+  return (label === '') === (node !== 'lock' || texts.includes('no lease'));
+};
