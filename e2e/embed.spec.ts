@@ -115,9 +115,3 @@ test('a picture is saved as an image, and embedded with a link back', async ({ p
   await page.goto('picture/#outbox/constructor');
   await expect(page.getByText('This picture is no longer in the course.')).toBeVisible();
 });
-
-test('an embed of a retired picture shows the puzzle that it repeated', async ({ page }) => {
-  await page.goto('picture/#cap/guessOrRefuse');
-  await expect(page.locator('[data-part=panel][data-kind=defend]')).toBeVisible();
-  await expect(page).toHaveURL(/#answer-bob$/);
-});

@@ -2,14 +2,13 @@
 
 import { readFileSync } from 'node:fs';
 import type { Locator, ViewportSize } from '@playwright/test';
-import { readSandbox } from '../src/course/node/read-puzzles';
 import { sample } from '../src/engine/sim/testing/sample.fixture';
 import { button, getByPart, openEmbed, openLesson } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { feedback, readSolvedPuzzles, skipToResult, solvePuzzle } from './support/frame';
 import { findCoveredControls, measureOverflow, watchControls } from './support/frame-layout';
 import { pointerDriver } from './support/input-driver';
-import { openArticle, openFolds, revealPuzzle, revealQuiz, revealSandbox } from './support/lesson-puzzles';
+import { openArticle, openFolds, revealPuzzle, revealQuiz } from './support/lesson-puzzles';
 import { lessonSlugs, listArticlePuzzleIds, sampleLessonVariants, sampleSlugs } from './support/lesson-slugs';
 import { getBox } from './support/stage';
 import { findClippedText, findOverlaps, findTruncatedLabels } from './support/text-layout';
@@ -98,7 +97,7 @@ const LOW_PHONE = { width: 390, height: 664 };
 const LAPTOP = { width: 1366, height: 650 };
 const SIZES = [LOW_PHONE, LAPTOP, { width: 1440, height: 900 }, { width: 844, height: 390 }];
 
-/** Wins each puzzle of an article as a new learner, and visits its frame at each step. Then wins the rounds of any sandbox. */
+/** Wins each puzzle of an article as a new learner, and visits its frame at each step. */
 async function solveArticle(
   page: Page,
   slug: string,
@@ -111,27 +110,6 @@ async function solveArticle(
     const frame = await revealPuzzle(page, solved.puzzle.id);
     await solvePuzzle(frame, solved, pointerDriver(page), (state) => visit(frame, state));
   }
-  const { switches } = (await readSandbox('.', slug)) ?? {};
-  if (!switches) return;
-  const sandbox = await revealSandbox(page);
-  for (const [index, { id, round }] of switches.entries()) {
-    if (index > 0) await button(sandbox, 'Next round').click();
-    await expect(sandbox.getByRole('switch')).not.toBeChecked();
-    await visit(sandbox, `the round ${id}, at its start`);
-    if (round.start) {
-      await button(sandbox, 'Show me').click();
-      await skipToResult(sandbox);
-      await expect(sandbox).toHaveAttribute('data-tone', 'broken');
-      await visit(sandbox, `the round ${id}, broken`);
-    }
-    await sandbox.getByRole('switch').click();
-    await expect(sandbox).toHaveAttribute('data-tone', 'success');
-    await visit(sandbox, `the round ${id}, won`);
-  }
-  await button(sandbox, 'To free play').click();
-  await skipToResult(sandbox);
-  await expect(sandbox).not.toHaveAttribute('data-tone', 'broken');
-  await visit(sandbox, 'free play, after the first attack');
 }
 
 /** Each view of a brief has its own moves, and its board may scroll. So its rail must be in sight, and uncovered. */

@@ -120,7 +120,7 @@ test('an embed keeps running with reduced motion', async ({ page }) => {
 test('a page without scripts shows a still with its numbers', async ({ browser, baseURL }) => {
   const page = await browser.newPage({ javaScriptEnabled: false });
   await page.goto(`${baseURL}learn/cap/`);
-  await expect(getByPart(page, 'sandbox')).toContainText(/All 3.*%/);
+  await expect(getByPart(page, 'playground-box')).toContainText(/All 3.*%/);
   await page.close();
 });
 

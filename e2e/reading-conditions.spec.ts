@@ -5,7 +5,7 @@ import { button, getByPart, openLesson, waitForPage } from './support/actions';
 import { findBlanks } from './support/find-blanks';
 import { expect, type Page, test } from './support/fixtures';
 import { puzzleSlider, readSolvedPuzzles, solvePuzzle } from './support/frame';
-import { openArticle, openFolds, revealPuzzle, revealQuiz, revealSandbox } from './support/lesson-puzzles';
+import { openArticle, openFolds, revealPuzzle, revealQuiz } from './support/lesson-puzzles';
 import { pictureSlugByKind } from './support/lesson-slugs';
 import { findLayoutProblems } from './support/picture-layout';
 
@@ -43,12 +43,6 @@ const PLAYS: Record<string, (page: Page) => Promise<Locator>> = {
     const frame = await revealPuzzle(page, 'majority');
     for (const solved of await readSolvedPuzzles('cap'))
       if (solved.puzzle.id === 'majority') await solvePuzzle(frame, solved);
-    return frame;
-  },
-  'a sandbox': async (page) => {
-    await openLesson(page, 'failover');
-    const frame = await revealSandbox(page);
-    await frame.getByRole('switch').first().press('Space');
     return frame;
   },
   'a question': async (page) => {

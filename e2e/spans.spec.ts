@@ -1,4 +1,4 @@
-// The timeline below a puzzle's stage and the sandbox, with a real pointer and a real finger.
+// The timeline below a puzzle's stage, with a real pointer and a real finger.
 import type { Locator } from '@playwright/test';
 import { button, getByPart, selectInMenu, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
@@ -93,23 +93,6 @@ test('a first win holds at its key moment, and a harder goal follows and outlast
   await expect(feedback(frame)).toHaveText(/Not yet.*Your cut began/);
   await selectInMenu(frame, 'First goal');
   await expect(feedback(frame)).toContainText('You win');
-});
-
-test('free play replays the learner’s own attack, and a switch breaks it again', async ({ page }) => {
-  const opening = await openArticle(page, 'failover');
-  await button(opening, 'Partition').click();
-  await nodeTarget(opening, 'A').press('Enter');
-  await skipToResult(opening);
-  await expect(feedback(opening)).toContainText('You win');
-  const sandbox = getByPart(page, 'sandbox');
-  await sandbox.scrollIntoViewIfNeeded();
-  const frame = getByPart(sandbox, 'panel');
-  await button(frame, 'Free play').click();
-  await expect(feedback(frame)).toContainText('You used this attack');
-  await skipToResult(frame);
-  await expect(feedback(frame)).toContainText('Not broken');
-  await frame.getByRole('switch').first().click();
-  await expect(feedback(frame)).toContainText('You broke it');
 });
 
 test.describe('on a phone', () => {

@@ -5,7 +5,7 @@ import { click, drag, expectInView, expectText, type PortablePage, reveal } from
 import { findAttempts, loadQuiz } from './responses';
 
 const OPENING = '[data-part=opening]';
-const PLAYGROUND = '[data-part=sandbox]';
+const PLAYGROUND = '[data-part=playground-box]';
 const QUIZ = '[data-part=quiz]';
 
 const expectTone = (page: PortablePage, box: string, tone: 'success' | 'failure') =>

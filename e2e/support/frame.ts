@@ -113,7 +113,6 @@ async function addLiveMove(
       return puzzleSlider(frame).fill(String(move.value));
     case 'late':
     case 'moment':
-    case 'off':
       throw new Error(`No recorded solution needs “${id}”.`);
   }
 }

@@ -61,7 +61,6 @@ it.each(['clocks', 'later'])(
         'lesson.ts',
         'pictures.ts',
         'puzzles.ts',
-        'sandbox.ts',
         'timeline.ts',
       ]),
     );

@@ -1,15 +1,13 @@
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Command } from 'commander';
-import { SANDBOX_ID } from '#/course/heading-id';
 import { recordPictureGolden } from '#/course/node/golden/picture-golden';
 import { recordPuzzleGolden } from '#/course/node/golden/puzzle-golden';
 import { COURSE_FILE, readCourse } from '#/course/node/read-course';
-import { getSolutionsPath, readPuzzles, readSandbox } from '#/course/node/read-puzzles';
+import { getSolutionsPath, readPuzzles } from '#/course/node/read-puzzles';
 import { auditBreak, type CasePlays } from '#/course/puzzles/audit-break';
-import { auditLive, auditSandbox } from '#/course/puzzles/audit-live';
+import { auditLive } from '#/course/puzzles/audit-live';
 import { computeSolution } from '#/course/puzzles/compute-solution';
-import { loadSandboxModule } from '#/course/puzzles/load-module';
 import type { Solution } from '#/course/puzzles/solution';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { UsageError, withUsageErrors } from './command';
@@ -87,8 +85,6 @@ async function recordPuzzles(root: string, slug: string): Promise<void> {
     if (puzzle.kind === 'break') plays[puzzle.id] = auditBreak({ puzzle, module, solution }).plays;
     if (puzzle.kind === 'live') plays[puzzle.id] = auditLive({ puzzle, module, solution }).plays;
   }
-  const sandbox = await readSandbox(root, slug);
-  if (sandbox) plays[SANDBOX_ID] = auditSandbox(await loadSandboxModule(sandbox)).plays;
   writeFileSync(getSolutionsPath(root, slug), `${JSON.stringify(solutions, null, 2)}\n`);
   await recordPuzzleGolden(root, slug, plays);
 }

@@ -259,70 +259,6 @@ export default defineTimeline({
 });
 `;
 
-const renderSandbox = ({
-  slug,
-}: LessonTemplateOptions) => `import { defineSandbox, keyMoment, not, run, say } from '#/course/author';
-import scenario, { calm, retried } from './scenario';
-import timeline from './timeline';
-
-const chargedTwice = run.hasFacts({ charges: 2 });
-const hasReceipt = run.hasFacts({ response: 'receipt' });
-const retry = { type: 'sent', kind: 'charge', nth: 2 } as const;
-
-// After a change, run: npm run -s lab -- puzzles ${slug} sandbox --record
-export default defineSandbox({
-  replays: '${slug}-1',
-  attack: ['drop charge 1 browser>payment'],
-  rules: 'WRITE the dare for free play.',
-  healthy: 'WRITE what the untouched system does.',
-  scenario,
-  variant: { ...calm, ...retried },
-  slider: 'replies-lost',
-  timeline,
-  switches: [
-    {
-      id: 'retry',
-      label: 'WRITE a fix',
-      off: { params: { retries: 0 } },
-      attack: ['off retry', 'cut browser payment from 30ms to 60ms'],
-      // To find a fair drag, run: npm run -s lab -- puzzles ${slug} sandbox --handles
-      round: {
-        goal: 'WRITE what is off, and what to achieve.',
-        // The learner drags the one thing in which this differs from the attack.
-        start: ['off retry', 'cut browser payment from 160ms to 190ms'],
-        prompt: 'WRITE what the fault does, and what to drag.',
-        misses: [say('WRITE why this run did no harm, and which way to go.', hasReceipt)],
-        cures: [
-          {
-            ...say('WRITE what this fix did, and its price.', chargedTwice),
-            keyMoment: keyMoment({ after: retry }, 'WRITE what the fix does in this frame.', run.has(retry)),
-          },
-          say('WRITE what this fix did when it cost nothing.', run.has(retry)),
-        ],
-      },
-    },
-  ],
-  // The puzzle guide has the rules for these two promises.
-  guarantee: {
-    text: 'WRITE what a retry guarantees',
-    keptIf: hasReceipt,
-    failures: [say('WRITE what happened instead')],
-  },
-  price: {
-    text: 'WRITE what a retry may cost',
-    covers: ['charged at most once'],
-    keptIf: not(chargedTwice),
-    failures: [say('WRITE what it cost')],
-  },
-  reasons: [
-    say('WRITE why both promises failed.', not(hasReceipt), chargedTwice),
-    say('WRITE why the guarantee failed.', not(hasReceipt)),
-    say('WRITE why it had its price.', chargedTwice),
-    say('WRITE why both promises were kept.'),
-  ],
-});
-`;
-
 const PICTURES_SOURCE = `import { run } from '#/course/author';
 import { control, picture, still } from '#/course/author/pictures';
 import * as variants from './scenario';
@@ -467,12 +403,6 @@ WRITE where readers may find this bug, in at most two sentences.
 
 </Recap>
 
-## WRITE an invitation to attack
-
-WRITE which fix each round takes away, and what the reader will find out.
-
-<Sandbox />
-
 ## Quiz
 
 <Quiz />
@@ -497,7 +427,6 @@ export const renderLessonFiles = (lesson: LessonTemplateOptions): Readonly<Recor
   'lesson.ts': LESSON_SOURCE,
   'puzzles.ts': renderPuzzles(lesson),
   'timeline.ts': TIMELINE_SOURCE,
-  'sandbox.ts': renderSandbox(lesson),
   'pictures.ts': PICTURES_SOURCE,
   'production/broken.txt': 'WRITE the bug as pseudocode, or replace this file with tested code.\n',
   'production/fixed.txt': 'WRITE the fix in the same way.\n',

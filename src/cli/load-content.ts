@@ -63,7 +63,6 @@ export async function loadLesson(
     data,
     variants,
     pictures: await importIfPresent('pictures.ts'),
-    sandbox: (await importIfPresent('sandbox.ts')).default,
     playground: (await importIfPresent('playground.ts')).default as RawLesson['playground'],
     puzzles: await readPuzzles(root, slug).catch((error: unknown) => {
       throw new UsageError(

@@ -26,7 +26,7 @@ const PAGE = [
   '<Recap>',
   'Look for `a.b`. It takes 1.5 s.',
   '</Recap>',
-  '<Sandbox />',
+  '<Playground />',
   '<Quiz />',
 ].join('\n\n');
 const first = { id: 'first', kind: 'live', slider: 'loss', situation: 'Nora pays.' };
@@ -39,7 +39,7 @@ interface Changes {
   page?: string;
   puzzles?: readonly object[];
   data?: object;
-  ending?: { sandbox?: object; playground?: Playground };
+  ending?: { playground?: Playground };
   checks?: readonly Parameters<typeof still>[0]['checks'][number][];
 }
 
@@ -48,7 +48,7 @@ async function verify({
   puzzles = [first, second],
   data = { quiz: [onStage, { stops: [] }, {}, {}] },
   checks = [paid, once],
-  ending = { sandbox: {} },
+  ending = { playground: {} as Playground },
 }: Changes) {
   const entries = puzzles.map((puzzle) => ({ puzzle: puzzle as Puzzle, solution: undefined }));
   const { components } = await parseOutline(page);
@@ -71,11 +71,8 @@ it('accepts an article, which needn’t place a puzzle of the final test', async
   expect(await verify({ puzzles: [second, first, { id: 'final' }] })).toMatchObject([{ verdict: 'passed' }]);
 });
 
-const playground = {} as Playground;
-const withPlayground = { ...edit('<Sandbox />', '<Playground />'), ending: { playground } };
-
-it('accepts a playground instead of a sandbox', async () => {
-  expect(await verify(withPlayground)).toMatchObject([{ verdict: 'passed' }]);
+it('accepts a lesson without a playground', async () => {
+  expect(await verify({ ...edit('<Playground />', ''), ending: {} })).toMatchObject([{ verdict: 'passed' }]);
 });
 
 it.each<[string, Changes]>([
@@ -93,12 +90,10 @@ it.each<[string, Changes]>([
   ['must follow its own puzzle', edit('<Puzzle id="second" />', '')],
   ['in a <Picture> or <Still>', edit('<Picture name="a" />', 'Text.')],
   ['needs a <Statement>', edit(STATEMENT, '')],
-  ['Place <Sandbox />', edit('<Sandbox />', '')],
-  ['Place <Playground />', { ...withPlayground, page: PAGE }],
-  ['and no <Playground />', edit('<Quiz />', '<Playground />\n\n<Quiz />')],
-  ['either a playground.ts or a sandbox.ts', { ending: {} }],
-  ['and not both', { ending: { sandbox: {}, playground } }],
-  ['move <Still> into', edit('<Sandbox />', '<Still caption="A" />')],
+  ['Place <Playground />', edit('<Playground />', '')],
+  ['Place <Playground /> once', edit('<Quiz />', '<Playground />\n\n<Quiz />')],
+  ['has no playground.ts', { ending: {} }],
+  ['move <Still> into', edit('<Playground />', '<Still caption="A" />')],
   ['the caption needs checks', edit(' name="paid"', '')],
   ['the caption needs checks', { checks: [] }],
   ['each must expect something', { checks: [paid, { ...once, expect: [] }] }],

@@ -31,5 +31,5 @@ export const getStatementAnchor = (name: string, isExtra = false): string =>
 export const BUG_AND_FIX_HEADING = 'The bug and its fix';
 export const TAKEAWAYS_HEADING = 'What to remember';
 
-/** Names a sandbox or a playground in its lesson's address and recordings. No puzzle may have this id. */
-export const SANDBOX_ID = 'sandbox';
+/** Names a playground in its lesson's address. Released links have this value. */
+export const PLAYGROUND_ANCHOR = 'sandbox';

@@ -35,9 +35,7 @@ export interface RawLesson {
   readonly pictures?: Readonly<Record<string, unknown>>;
   /** The items of `puzzles.ts`, each with its entry in `solutions.json`. Only set when loaded from disk. */
   readonly puzzles?: readonly { readonly puzzle: Puzzle; readonly solution: Solution | undefined }[];
-  /** The default export of `sandbox.ts`. Only set when loaded from disk. */
-  readonly sandbox?: unknown;
-  /** The default export of `playground.ts`, which a lesson has instead of a sandbox. Only set when loaded from disk. */
+  /** The default export of `playground.ts`, if the lesson has one. Only set when loaded from disk. */
   readonly playground?: Playground | undefined;
   /** The ids of the puzzles that the final test sets instead of a lesson. Only set when loaded from disk. */
   readonly finalBreaks?: readonly string[];

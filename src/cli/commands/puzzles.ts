@@ -4,30 +4,23 @@ import { writeFileSync } from 'node:fs';
 import { Option } from 'commander';
 import { auditBrief } from '#/course/briefs/audit-brief';
 import { listArrangements, solveBrief } from '#/course/briefs/solve-brief';
-import { SANDBOX_ID } from '#/course/heading-id';
 import { formatBrief } from '#/course/node/golden/format-brief';
-import { formatLive, formatSandbox } from '#/course/node/golden/format-puzzle';
+import { formatLive } from '#/course/node/golden/format-puzzle';
 import { readPlays, recordPuzzleGolden } from '#/course/node/golden/puzzle-golden';
 import { readCourse } from '#/course/node/read-course';
-import { getSolutionsPath, readPuzzles, readSandbox } from '#/course/node/read-puzzles';
+import { getSolutionsPath, readPuzzles } from '#/course/node/read-puzzles';
 import { auditBreak, type CasePlays, measureRandomPlay } from '#/course/puzzles/audit-break';
 import { auditDefend } from '#/course/puzzles/audit-defend';
-import { auditLive, auditSandbox, type LiveAudit } from '#/course/puzzles/audit-live';
+import { auditLive } from '#/course/puzzles/audit-live';
 import { findOutlook, startBreak } from '#/course/puzzles/break';
 import { computeSolution } from '#/course/puzzles/compute-solution';
 import { listDefences } from '#/course/puzzles/defend';
 import { describeMoves } from '#/course/puzzles/describe-play';
 import { findAttack } from '#/course/puzzles/find-attack';
-import type { Judge } from '#/course/puzzles/judge';
 import type { Sweep } from '#/course/puzzles/list-tries';
-import { getLiveResult, judgeTry, readTry, type TryResult } from '#/course/puzzles/live';
-import { formatWithoutSpan, getLiveMoveId, type LiveMove } from '#/course/puzzles/live-moves';
-import { loadSandboxModule } from '#/course/puzzles/load-module';
+import { getLiveResult, judgeTry, readTry } from '#/course/puzzles/live';
 import { getTrialOutcome, judgeDay } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
-import { surveyHandles } from '#/course/puzzles/round-tracks';
-import { listHeldMoves, loadRound } from '#/course/puzzles/rounds';
-import { getSandboxResult, type LoadedSandbox } from '#/course/puzzles/sandbox';
 import { getTrialResults, type LoadedPuzzle, type Solution } from '#/course/puzzles/solution';
 import type {
   BreakPuzzle,
@@ -37,10 +30,8 @@ import type {
   Puzzle,
   SimulatedPuzzle,
 } from '#/course/schema/puzzle';
-import type { LiveSystem, Sandbox } from '#/course/schema/sandbox';
 import { verifyBrief } from '#/course/verify/brief';
 import { verifyPuzzle, verifyPuzzleRules } from '#/course/verify/puzzle';
-import { verifySandbox } from '#/course/verify/sandbox';
 import { findDuplicates } from '#/engine/analysis/validate-scenario';
 import { canonicalJson, SimulationError } from '#/engine/sim';
 import { formatPercent, formatTime } from '#/engine/text';
@@ -57,7 +48,6 @@ interface Report {
 }
 
 interface Options {
-  readonly handles?: boolean;
   readonly record?: true;
   readonly all?: true;
   readonly moves?: string;
@@ -103,17 +93,10 @@ function reportDefend(loaded: LoadedPuzzle<DefendPuzzle>): Report {
   return { lines, problems: auditDefend(loaded) };
 }
 
-function reportSweep(
-  { problems, tries, wins, unexplained, plays }: LiveAudit,
-  lines: readonly string[],
-): Report {
-  const summary = `${wins} of ${tries} tries win, and ${unexplained} have no reason.`;
-  return { lines: [summary, ...lines].map((line) => `  ${line}`), problems, plays };
-}
-
 function reportLive(loaded: LoadedPuzzle<LivePuzzle>, sweep: Sweep, recorded?: CasePlays): Report {
-  const audit = auditLive(loaded, sweep, recorded);
-  return reportSweep(audit, formatLive(loaded, audit.plays));
+  const { problems, tries, wins, unexplained, plays } = auditLive(loaded, sweep, recorded);
+  const summary = `${wins} of ${tries} tries win, and ${unexplained} have no reason.`;
+  return { lines: [summary, ...formatLive(loaded, plays)].map((line) => `  ${line}`), problems, plays };
 }
 
 function reportAudit(
@@ -166,11 +149,7 @@ async function reportPuzzle(puzzle: Puzzle, sweep: Sweep, recorded?: CasePlays):
 
 const splitMoves = (list: string) => list.split(',').flatMap((id) => id.trim() || []);
 
-async function reportTry(
-  system: LiveSystem,
-  list: string,
-  getResult: (judge: Judge) => TryResult,
-): Promise<Report> {
+async function reportTry(system: LivePuzzle, list: string): Promise<Report> {
   const module = await loadProtocol(system.scenario.protocol);
   const { moves, invalidIds } = readTry(system, module, splitMoves(list));
   if (invalidIds.length > 0)
@@ -179,7 +158,7 @@ async function reportTry(
       problems: [`“${invalidIds[0]}” isn’t on offer. Spell moves as the audit prints them.`],
     };
   const judge = judgeTry(system, module, moves);
-  const { isWon, outcome, reason } = getResult(judge);
+  const { isWon, outcome, reason } = getLiveResult(system, judge);
   const numbers = JSON.stringify(judge.getResult().numbers);
   return {
     lines: [`  ${isWon ? 'win' : 'miss'}: ${outcome.text} > ${reason}`, `  ${numbers}`],
@@ -187,47 +166,9 @@ async function reportTry(
   };
 }
 
-/** Prints what dragging each handle of each safeguard's attack does, with a start and an attack to copy. */
-function reportHandles(loaded: LoadedSandbox): Report {
-  const formatTry = (name: string, moves: readonly LiveMove[] | null) =>
-    moves ? [`      ${name}: [${moves.map((move) => `'${getLiveMoveId(move)}'`).join(', ')}],`] : [];
-  const lines = loaded.sandbox.switches.flatMap((safeguard) => {
-    const round = loadRound(loaded, {
-      ...safeguard,
-      round: { ...safeguard.round, start: undefined },
-    });
-    if (!round) return [`  ${safeguard.id}: its attack isn’t on offer, or lies beyond the axis.`];
-    return [
-      `  ${safeguard.id}: ${safeguard.attack.join(', ')}`,
-      ...surveyHandles(round).flatMap(({ handle, signs, start, attack }) => [
-        `    |${signs}| ${[handle.type, ...listHeldMoves(round.attack, handle).map(formatWithoutSpan)].join(', ')}`,
-        ...formatTry('start', start),
-        ...formatTry('attack', attack),
-      ]),
-    ];
-  });
-  const legend = '  . harmless   # harmful, but stopped by the safeguard   ! harmful even with it';
-  return { lines: [legend, ...lines], problems: [] };
-}
-
-async function reportSandbox(
-  sandbox: Sandbox,
-  puzzles: readonly Puzzle[],
-  { moves, all, handles }: Options,
-  recorded?: CasePlays,
-): Promise<Report> {
-  if (handles) return reportHandles(await loadSandboxModule(sandbox));
-  if (moves !== undefined) return reportTry(sandbox, moves, (judge) => getSandboxResult(sandbox, judge));
-  const { verdict, detail } = await verifySandbox(sandbox, puzzles);
-  if (verdict !== 'passed') return { lines: [], problems: [detail] };
-  const loaded = await loadSandboxModule(sandbox);
-  const audit = auditSandbox(loaded, all ? 'all' : 'sample', recorded);
-  return reportSweep(audit, formatSandbox(loaded, audit.plays));
-}
-
 async function reportPosition(puzzle: Puzzle, moves: string): Promise<Report> {
   const ids = splitMoves(moves);
-  if (puzzle.kind === 'live') return reportTry(puzzle, moves, (judge) => getLiveResult(puzzle, judge));
+  if (puzzle.kind === 'live') return reportTry(puzzle, moves);
   if (puzzle.kind !== 'break') return { lines: [], problems: ['Only a Live puzzle or a Break has moves.'] };
   const play = startBreak(puzzle, await loadProtocol(puzzle.scenario.protocol)).replay(ids);
   const lines = [
@@ -248,16 +189,10 @@ async function reportPosition(puzzle: Puzzle, moves: string): Promise<Report> {
 export const configure: ConfigureCommand = (command, context) => {
   command
     .argument('<lesson>', 'a lesson’s slug')
-    .argument('[puzzle]', 'a puzzle’s id, or “sandbox” (default: all of the lesson)')
+    .argument('[puzzle]', 'a puzzle’s id (default: all of the lesson)')
     .option('--record', 'write the lesson’s solutions.json, tests/plays.json and tests/puzzles.txt')
     .addOption(
       new Option('--all', 'sweep every span of every fault, instead of a sample').conflicts('record'),
-    )
-    .addOption(
-      new Option(
-        '--handles',
-        'for the sandbox: drag each attack’s handles, and suggest each round’s start',
-      ).conflicts('record'),
     )
     .option('--moves <list>', 'play these moves, separated by commas, and print the position')
     .action(async (lesson: string, id: string | undefined, options: Options) => {
@@ -270,8 +205,7 @@ export const configure: ConfigureCommand = (command, context) => {
       );
       if (duplicate) throw new UsageError(`${duplicate} Give the newer one another id.`);
       const solutions = Object.fromEntries(all.map(({ puzzle, solution }) => [puzzle.id, solution]));
-      const sandbox = await readSandbox(projectRoot, lesson);
-      const ids = [...Object.keys(solutions), ...(sandbox ? [SANDBOX_ID] : [])];
+      const ids = Object.keys(solutions);
       if (id !== undefined && !ids.includes(id)) throw createNotFoundError('puzzle', id, ids);
 
       const recorded = readPlays(projectRoot, lesson);
@@ -291,17 +225,6 @@ export const configure: ConfigureCommand = (command, context) => {
           ...(isStale ? ['Its solution is missing or out of date. Add --record.'] : []),
         ];
         reports.push({ id: puzzle.id, lines: report.lines, problems });
-      }
-      if (sandbox && (id ?? SANDBOX_ID) === SANDBOX_ID) {
-        const report = await reportSandbox(
-          sandbox,
-          all.map(({ puzzle }) => puzzle),
-          options,
-          recorded[SANDBOX_ID],
-        );
-        hasInvalidPuzzle ||= !report.plays && report.problems.length > 0;
-        plays[SANDBOX_ID] = report.plays;
-        reports.push({ id: SANDBOX_ID, lines: report.lines, problems: report.problems });
       }
       if (options.record && all.length > 0) {
         writeFileSync(getSolutionsPath(projectRoot, lesson), `${JSON.stringify(solutions, null, 2)}\n`);

@@ -9,7 +9,6 @@ export {
   anyOf,
   breaks,
   definePuzzles,
-  defineSandbox,
   defineTimeline,
   disturbed,
   goal,

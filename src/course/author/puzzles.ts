@@ -14,28 +14,12 @@ import type {
   SimulatedPuzzle,
   TimelineSpec,
 } from '../schema/puzzle';
-import type { Sandbox } from '../schema/sandbox';
 
 type AuthoredCondition = Authored<Condition>;
 
 /** Types a lesson's puzzles. Verification checks them against their schema. */
 export const definePuzzles = (...puzzles: readonly (Authored<SimulatedPuzzle> | Brief)[]) =>
   puzzles as readonly Puzzle[];
-
-/**
- * Types a lesson's sandbox, which is the default export of its `sandbox.ts`. No check can judge its words, so:
- * - Word the two promises so broadly that every harmful run fails one. Use the spec's property where there is one, and
- *   ask whether the harm is there, not how it came about.
- * - Make each failure clear without the promise that it replaces.
- * - Let each of the `reasons` stand alone, explain every failed promise, and tell late from never. It names a safeguard
- *   only while that is on (see `now.params`), and any assumption that the fault has broken. If a run was lucky, it says
- *   so first.
- * - Draw whatever a round's sentences name, and what the learner aims at. A round without `start` opens at its result,
- *   so its goal gives no order.
- * - If a handle's winning range is too narrow, lengthen the fault, or shorten the axis with the round's own `timeline`.
- *   A drop becomes a drag if you turn it into a short cut.
- */
-export const defineSandbox = (sandbox: Authored<Sandbox>) => sandbox as Sandbox;
 
 /**
  * Types the lanes that several puzzles share.
@@ -99,7 +83,7 @@ export const now = {
 
 /**
  * In a Live puzzle: the learner has made a move whose id has all these words. For example, `used('cut A')`,
- * `used('delay')`, `used('drop receipt')`, `used('slider')`, `used('action')` or `used('off majority')`. It says neither when a fault held, nor that it mattered.
+ * `used('delay')`, `used('drop receipt')`, `used('slider')` or `used('action')`. It says neither when a fault held, nor that it mattered.
  * A late message counts for both `used('late')` and `used('delay')`.
  */
 export const used = (move: string) => ({ move });

@@ -17,7 +17,7 @@ import { capitalize, formatList } from '#/engine/text';
 import { type FaultBar, listMoveBars, listScriptedBars } from '../puzzles/fault-bars';
 import { getSpan, isInstant } from '../puzzles/fault-spans';
 import { isLasting, type LiveMove } from '../puzzles/live-moves';
-import type { LiveSystem } from '../schema/sandbox';
+import type { LiveSystem } from '../schema/live-system';
 import { endsFault } from './read-moves';
 
 type Cut = Extract<LiveMove, { type: 'cut' | 'lose' }>;

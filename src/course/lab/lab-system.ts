@@ -14,7 +14,7 @@ import type { RunPayload } from '#/engine/share-links/payload';
 import { readTry } from '../puzzles/live';
 import { getLiveMoveId } from '../puzzles/live-moves';
 import type { Chart } from '../schema/puzzle';
-import type { ExtraMoves, LiveSystem } from '../schema/sandbox';
+import type { ExtraMoves, LiveSystem } from '../schema/live-system';
 import { findCluster } from './cluster';
 import { readMoves } from './read-moves';
 

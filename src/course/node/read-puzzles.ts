@@ -3,7 +3,6 @@ import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Solution } from '../puzzles/solution';
 import type { Puzzle } from '../schema/puzzle';
-import type { Sandbox } from '../schema/sandbox';
 
 export const getSolutionsPath = (root: string, lesson: string): string =>
   resolve(root, 'lessons', lesson, 'solutions.json');
@@ -23,11 +22,4 @@ export async function readPuzzles(
     ? JSON.parse(readFileSync(recording, 'utf8'))
     : {};
   return puzzles.map((puzzle) => ({ puzzle, solution: solutions[puzzle.id] }));
-}
-
-/** Reads a lesson's sandbox, or null if it has a playground instead. Nothing is validated. */
-export async function readSandbox(root: string, lesson: string): Promise<Sandbox | null> {
-  const source = resolve(root, 'lessons', lesson, 'sandbox.ts');
-  if (!existsSync(source)) return null;
-  return (await import(/* @vite-ignore */ pathToFileURL(source).href)).default;
 }

@@ -1,9 +1,9 @@
-/** Judges the swept tries of a Live puzzle or a sandbox, and groups them by what the learner reads. */
+/** Judges the swept tries of a Live puzzle, and groups them by what the learner reads. */
 
 import { range } from 'd3-array';
 import type { ProtocolModule } from '#/engine/contracts';
 import type { Case, HarderGoal, LivePuzzle } from '../schema/puzzle';
-import { type LiveSystem, MAX_PROMISE_LENGTH, type Safeguard, type Sandbox } from '../schema/sandbox';
+import type { LiveSystem } from '../schema/live-system';
 import type { CasePlays } from './audit-break';
 import { validateCoverage } from './case-coverage';
 import { type GoalPuzzle, toGoalPuzzle } from './harder-goal';
@@ -12,8 +12,6 @@ import { findKeyMoment } from './key-moment';
 import { listBlindTries, listDragPoints, listGoalTries } from './list-goal-tries';
 import {
   listAuditedTries,
-  listSandboxTries,
-  removeRepeats,
   type Sweep,
   type SweptTries,
   type Try,
@@ -25,13 +23,9 @@ import {
   type LiveResult,
   parseTry,
   setUpTry,
-  type TryResult,
   withSliderValue,
 } from './live';
 import { getLiveMoveId } from './live-moves';
-import { createTrack, judgeWithSafeguard, type Track } from './round-tracks';
-import { getRoundResult, type LoadedRound, loadRound, type RoundResult, setSwitch } from './rounds';
-import { getSandboxResult, type LoadedSandbox, listPromises, type SandboxResult } from './sandbox';
 import type { LoadedPuzzle } from './solution';
 
 /** For each sentence, in the golden file. */
@@ -42,7 +36,7 @@ const MAX_RESULT_LENGTH = 140;
 /** In CSS pixels: the axis on a phone that is 390 wide, and the least of it on which a handle must win. */
 const PHONE_AXIS_WIDTH = 270;
 const MIN_WINDOW_WIDTH = 24;
-/** To how many places a sample drags a round's handle, and each drag point of a harder goal. */
+/** To how many places a sample drags each drag point of a harder goal. */
 const GOAL_STEPS = { plain: 40, load: 16 };
 
 /** Joins the tries that give one sentence, in `CasePlays`. */
@@ -50,10 +44,7 @@ export const TRY_SEPARATOR = ' | ';
 /** Starts the keys of a harder goal's tries, in `CasePlays`. */
 export const HARDER_GOAL_PREFIX = 'harder goal: ';
 
-/** Starts the keys of a round's tries. */
-export const getRoundPrefix = ({ id }: Safeguard): string => `round ${id}: `;
-
-/** False for the keys of a harder goal's or a round's tries. */
+/** False for the keys of a harder goal's tries. */
 export const isMainPlay = (key: string): boolean => /^(win|miss): /.test(key);
 
 export interface LiveAudit {
@@ -67,17 +58,14 @@ export interface LiveAudit {
   readonly plays: CasePlays;
 }
 
-interface AuditSubject<Result extends TryResult> {
-  readonly system: LiveSystem;
+interface AuditSubject {
+  readonly system: LivePuzzle;
   readonly module: ProtocolModule;
   readonly tries: SweptTries;
   /** The author's texts, each of which some try must show. */
   readonly cases: readonly Case[];
-  getResult(judge: Judge): Result;
-  /** Returns the cases that gave the outcome. */
-  listShown(result: Result, judge: Judge): readonly (Case | undefined)[];
   /** Returns what to change, and false for each check that passes. */
-  validate(result: Result, judge: Judge): readonly (string | false)[];
+  validate(result: LiveResult, judge: Judge): readonly (string | false)[];
 }
 
 const maskNumbers = (text: string) => text.replace(/(?<![$\d])\d+([,.]\d+)*/g, '#');
@@ -86,7 +74,7 @@ const validateLength = (text: string, maxLength: number) =>
   text.length > maxLength && `Shorten “${maskNumbers(text)}” to ${maxLength} characters.`;
 
 /**
- * Puts the recorded tries that are still on offer before the swept ones. Any new switch or tool changes the sweep's
+ * Puts the recorded tries that are still on offer before the swept ones. Any new tool changes the sweep's
  * random sample, which would otherwise replace unrelated tries in the golden file.
  */
 function prependRecorded(
@@ -107,7 +95,7 @@ function prependRecorded(
   return { ...swept, all: [...first, ...swept.all.filter((moves) => !names.includes(getName(moves)))] };
 }
 
-function audit<Result extends TryResult>(subject: AuditSubject<Result>, sweep: Sweep): LiveAudit {
+function audit(subject: AuditSubject, sweep: Sweep): LiveAudit {
   const { system, module, tries, cases } = subject;
   const problems = new Map<string, string>();
   const groups = new Map<string, string[]>();
@@ -116,9 +104,9 @@ function audit<Result extends TryResult>(subject: AuditSubject<Result>, sweep: S
   for (const moves of tries.all) {
     const name = moves.map(getLiveMoveId).join(', ');
     const judge = judgeTry(system, module, moves);
-    const result = subject.getResult(judge);
+    const result = getLiveResult(system, judge);
     const { isWon, outcome, caseReason: reason, source } = result;
-    for (const item of [source, ...subject.listShown(result, judge)]) shown.add(item);
+    for (const item of [source, judge.findCase(system.outcomes ?? [])]) shown.add(item);
     const wording = `${isWon ? 'win' : 'miss'}: ${maskNumbers(`${outcome.text} ${reason}`)}`;
     groups.set(wording, [...(groups.get(wording) ?? []), name]);
     if (isWon) wins++;
@@ -169,8 +157,6 @@ const auditFirstGoal = (
       module,
       tries: prependRecorded(puzzle, module, listAuditedTries(puzzle, module, sweep), recorded),
       cases: [...puzzle.explanations, ...puzzle.misses, ...(puzzle.outcomes ?? [])],
-      getResult: (judge) => getLiveResult(puzzle, judge),
-      listShown: (_, judge) => [judge.findCase(puzzle.outcomes ?? [])],
       validate: (result, judge) => [
         result.isWon && !result.source && 'Add a case to explanations: none fits some wins.',
         ...validateOutcome(result, judge),
@@ -237,8 +223,6 @@ export function auditHarderGoal(
       module,
       tries: { all, basic: new Set(all) },
       cases: [...goal.explanations, ...goal.misses, ...(goal.outcomes ?? [])],
-      getResult: (judge) => getLiveResult(puzzle, judge),
-      listShown: (_, judge) => [judge.findCase(goal.outcomes ?? [])],
       validate: (result, judge) => [
         !result.source && `Add a case: none fits some ${result.isWon ? 'wins' : 'misses'}.`,
         ...validateOutcome(result, judge),
@@ -256,16 +240,6 @@ export function auditHarderGoal(
   };
 }
 
-/** Adds the problems and plays of a harder goal or a round, and keeps the counts. */
-function appendAudit(main: LiveAudit, prefix: string, { problems, plays }: LiveAudit): LiveAudit {
-  const entries = Object.entries(plays).map(([wording, tries]) => [prefix + wording, tries]);
-  return {
-    ...main,
-    problems: [...main.problems, ...problems.map((problem) => prefix + problem)],
-    plays: { ...main.plays, ...Object.fromEntries(entries) },
-  };
-}
-
 /** Audits both goals of a puzzle. The counts are those of the first. */
 export function auditLive(
   loaded: LoadedPuzzle<LivePuzzle>,
@@ -275,132 +249,11 @@ export function auditLive(
   const { puzzle, module } = loaded;
   const first = auditFirstGoal(loaded, sweep, recorded);
   if (!puzzle.harderGoal) return first;
-  return appendAudit(first, HARDER_GOAL_PREFIX, auditHarderGoal(puzzle, puzzle.harderGoal, module, sweep));
-}
-
-/** Lasting harm must fail the guarantee, or else the price, if that lists its property. */
-function validateHarm({ price }: Sandbox, { isBroken, promises }: SandboxResult, judge: Judge) {
-  if (isBroken) return [];
-  const paidProperties = promises[1]?.failure ? (price?.covers ?? []) : [];
-  return judge
-    .getResult()
-    .properties.filter(({ property, harm }) => harm && !paidProperties.includes(property))
-    .map(
-      ({ property }) =>
-        `The sandbox isn’t broken, although the spec finds lasting harm to “${property}”. Fail the guarantee, or a price that covers it.`,
-    );
-}
-
-function validatePromises({ promises, outcome, source }: SandboxResult, sweep: Sweep) {
-  const hasFailure = promises.some(({ failure }) => failure);
-  return [
-    ...promises.map(({ text }) => validateLength(text, MAX_PROMISE_LENGTH)),
-    // A reason that only the full sweep shows couldn't be pinned, so the spec's will do there.
-    sweep === 'sample' &&
-      hasFailure &&
-      !source &&
-      `Add a reason that explains “${maskNumbers(outcome.text)}”.`,
-  ];
-}
-
-function validateRoundSentence({ round }: LoadedRound, { state, source, isBroken }: RoundResult) {
-  const isFrom = (cases: readonly Case[] = []) => cases.some((one) => one === source);
-  return [
-    state === 'harmless' && !isFrom(round.misses) && 'Add a case to misses: none fits some harmless runs.',
-    state === 'harmless' && isBroken && 'A run that fails the guarantee must count as harm.',
-    state === 'broken' && !source && 'Add a case to breaks: none fits some harmful runs.',
-    state === 'protected' && !isFrom(round.cures) && 'Add a case to cures: none fits some stopped attacks.',
-    state === 'still broken' && !source && 'Add a reason for an attack that gets past the safeguard.',
-  ];
-}
-
-function listRoundTries(loaded: LoadedRound, track: Track | undefined, sweep: Sweep): readonly Try[] {
-  const { safeguard, module, start, attack } = loaded;
-  const steps = GOAL_STEPS[module.meter ? 'load' : 'plain'] * (sweep === 'all' ? 5 : 1);
-  const dragged = range(steps + 1).flatMap((step) => [track?.moveTo(step / steps) ?? start]);
-  return removeRepeats([start, attack, ...dragged]).flatMap((moves) =>
-    judgeWithSafeguard(loaded, moves).state === 'untested'
-      ? [moves]
-      : [moves, setSwitch(safeguard, moves, true)],
-  );
-}
-
-/** Drags a round's handle along its track, with the safeguard off and on. Also proves that a finger can win it. */
-function auditRound(loaded: LoadedRound, sweep: Sweep, findErrors: ErrorFinder): LiveAudit {
-  const { system, module, round, handle } = loaded;
-  const track = handle ? createTrack(loaded, handle) : undefined;
-  const all = listRoundTries(loaded, track, sweep);
-  const result = audit(
-    {
-      system,
-      module,
-      tries: { all, basic: new Set(all) },
-      cases: [...(round.misses ?? []), ...(round.breaks ?? []), ...round.cures],
-      getResult: (judge) => getRoundResult(loaded, judge),
-      listShown: () => [],
-      validate: (judged, judge) => [
-        ...validateRoundSentence(loaded, judged),
-        ...validateHarm(system, judged, judge),
-        ...findErrors(judge, system),
-      ],
-    },
-    sweep,
-  );
-  if (!handle) return result;
-  const width = measureRange(
-    (pixels) => track?.moveTo(track.share + pixels / PHONE_AXIS_WIDTH) ?? null,
-    (moves) => judgeWithSafeguard(loaded, moves).isWon,
-  );
-  return { ...result, problems: [...result.problems, ...validateWindow(width)] };
-}
-
-/** Checks a try's run further, as a test's oracle does. A round's system may have lanes of its own. */
-type ErrorFinder = (judge: Judge, system: Sandbox) => readonly string[];
-
-/** Audits free play, whose counts it returns, and each round. Some try must show each failure of a promise. */
-export function auditSandbox(
-  loaded: LoadedSandbox,
-  sweep: Sweep = 'sample',
-  recorded: CasePlays = {},
-  findErrors: ErrorFinder = () => [],
-): LiveAudit {
-  return loaded.sandbox.switches.reduce(
-    (result, safeguard) => {
-      const round = loadRound(loaded, safeguard);
-      return round
-        ? appendAudit(result, getRoundPrefix(safeguard), auditRound(round, sweep, findErrors))
-        : result;
-    },
-    auditFreePlay(loaded, sweep, recorded, findErrors),
-  );
-}
-
-function auditFreePlay(
-  { sandbox, module }: LoadedSandbox,
-  sweep: Sweep,
-  recorded: CasePlays,
-  findErrors: ErrorFinder,
-): LiveAudit {
-  const { reasons, vacuous } = sandbox;
-  return audit(
-    {
-      system: sandbox,
-      module,
-      tries: prependRecorded(sandbox, module, listSandboxTries(sandbox, module, sweep), recorded),
-      cases: [
-        ...reasons,
-        ...listPromises(sandbox).flatMap(({ failures }) => failures),
-        ...(vacuous ? [vacuous] : []),
-      ],
-      getResult: (judge) => getSandboxResult(sandbox, judge),
-      listShown: ({ promises }) =>
-        promises.length === 0 ? [vacuous] : promises.map(({ failure }) => failure),
-      validate: (result, judge) => [
-        ...validatePromises(result, sweep),
-        ...validateHarm(sandbox, result, judge),
-        ...findErrors(judge, sandbox),
-      ],
-    },
-    sweep,
-  );
+  const { problems, plays } = auditHarderGoal(puzzle, puzzle.harderGoal, module, sweep);
+  const entries = Object.entries(plays).map(([wording, tries]) => [HARDER_GOAL_PREFIX + wording, tries]);
+  return {
+    ...first,
+    problems: [...first.problems, ...problems.map((problem) => HARDER_GOAL_PREFIX + problem)],
+    plays: { ...first.plays, ...Object.fromEntries(entries) },
+  };
 }

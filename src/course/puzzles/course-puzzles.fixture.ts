@@ -1,7 +1,7 @@
 import { readCourse } from '../node/read-course';
-import { readPuzzles, readSandbox } from '../node/read-puzzles';
+import { readPuzzles } from '../node/read-puzzles';
 import type { Puzzle, SimulatedPuzzle } from '../schema/puzzle';
-import { loadModule, loadSandboxModule } from './load-module';
+import { loadModule } from './load-module';
 import type { LoadedPuzzle } from './solution';
 
 /** Loads the puzzles of some lessons, by default of all. Throws if a solution isn't recorded. */
@@ -19,17 +19,4 @@ export async function loadCoursePuzzle<Kind extends Puzzle = SimulatedPuzzle>(le
   const found = (await loadCoursePuzzles([lesson])).find(({ puzzle }) => puzzle.id === id);
   if (!found) throw new Error(`${lesson} has no puzzle called ${id}.`);
   return found as LoadedPuzzle<Kind>;
-}
-
-/** Loads the sandboxes of those lessons that have one. Each scenario takes its lesson's name, which selects the oracle. */
-export async function loadSandboxes(lessons = readCourse('.').slugs) {
-  const loaded = lessons.map(async (lesson) => {
-    const sandbox = await readSandbox('.', lesson);
-    if (!sandbox) return [];
-    return {
-      lesson,
-      ...(await loadSandboxModule({ ...sandbox, scenario: { ...sandbox.scenario, name: lesson } })),
-    };
-  });
-  return (await Promise.all(loaded)).flat();
 }

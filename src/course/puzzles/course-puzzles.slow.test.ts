@@ -1,16 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { auditBrief } from '../briefs/audit-brief';
 import { solveBrief } from '../briefs/solve-brief';
-import { SANDBOX_ID } from '../heading-id';
 import { readPlays } from '../node/golden/puzzle-golden';
 import { readCourse } from '../node/read-course';
 import { findLaneErrors } from '../results/lane-oracle.fixture';
 import { auditBreak } from './audit-break';
 import { auditDefend } from './audit-defend';
-import { auditLive, auditSandbox } from './audit-live';
+import { auditLive } from './audit-live';
 import { createBreakSearch, startBreak } from './break';
 import { computeSolution } from './compute-solution';
-import { loadCoursePuzzles, loadSandboxes } from './course-puzzles.fixture';
+import { loadCoursePuzzles } from './course-puzzles.fixture';
 import { listAuditedTries } from './list-tries';
 import { judgeTry } from './live';
 import { explore, type Search, type SearchNode } from './solver';
@@ -94,10 +93,7 @@ describe.each(await loadCoursePuzzles())('puzzle $puzzle.id', ({ puzzle, module,
   });
 });
 
-const sandboxes = await loadSandboxes();
-
-// In the other lessons, the sweep of the sandbox checks the lanes.
-test.each(readCourse('.').slugs.filter((slug) => !sandboxes.some(({ lesson }) => lesson === slug)))(
+test.each(readCourse('.').slugs)(
   'the lanes of the Live puzzles of %s agree with the stage',
   async (slug) => {
     for (const { puzzle, module } of await loadCoursePuzzles([slug])) {
@@ -109,28 +105,3 @@ test.each(readCourse('.').slugs.filter((slug) => !sandboxes.some(({ lesson }) =>
     }
   },
 );
-
-test.each(sandboxes)(
-  'the sandbox of $lesson agrees with its spec and stage, and shows each of its texts for the recorded tries',
-  (loaded) => {
-    const recorded = readPlays('.', loaded.lesson)[SANDBOX_ID];
-    const { problems, plays } = auditSandbox(loaded, 'sample', recorded, (judge, system) =>
-      findLaneErrors(loaded.lesson, system, judge),
-    );
-    expect(problems).toEqual([]);
-    expect(plays, 'Record the sandbox again').toEqual(recorded);
-  },
-);
-
-test('the audit rejects lasting harm that fails only a price which doesn’t cover it', async () => {
-  const problems = (await loadSandboxes(['sequential'])).flatMap(({ sandbox, module }) => {
-    const price = sandbox.price && { ...sandbox.price, covers: [] };
-    return auditSandbox(
-      { sandbox: { ...sandbox, price }, module },
-      'sample',
-      readPlays('.', 'sequential')[SANDBOX_ID],
-    ).problems;
-  });
-  expect(problems[0]).toContain('lasting harm to “every buzz reaches every screen”');
-  expect(problems.filter((problem) => !problem.includes('lasting harm'))).toEqual([]);
-});

@@ -1,4 +1,4 @@
-/** Drags arrows in every sandbox and Live puzzle, and checks the first sentence of the result against the raw trace. */
+/** Drags arrows in every Live puzzle, and checks the first sentence of the result against the raw trace. */
 
 import { groups } from 'd3-array';
 import { assert, expect, test } from 'vitest';
@@ -6,40 +6,27 @@ import type { ProtocolModule } from '#/engine/contracts';
 import { getLabels } from '#/engine/presentation/labels';
 import type { Entry, EntryOf, MessageName } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
-import type { LiveSystem } from '../schema/sandbox';
-import { loadCoursePuzzles, loadSandboxes } from './course-puzzles.fixture';
+import type { LivePuzzle } from '../schema/puzzle';
+import { loadCoursePuzzles } from './course-puzzles.fixture';
 import { getStartUs } from './fault-spans';
-import type { Judge } from './judge';
-import { getLiveResult, judgeTry, readTryDiagram, type TryResult } from './live';
+import { getLiveResult, judgeTry, readTryDiagram } from './live';
 import { getLiveMoveId, getMessageId, type LiveMove, type MessageFault } from './live-moves';
-import { getSandboxResult } from './sandbox';
 
 type LateMove = MessageFault & { readonly type: 'late' };
 
 interface Subject {
   readonly name: string;
-  readonly system: LiveSystem;
+  readonly system: LivePuzzle;
   readonly module: ProtocolModule;
-  getResult(judge: Judge): TryResult;
 }
 
 const ARRIVAL =
   /^The (?<subject>.+) reached (?<receiver>.+?) (?<delay>[\d.]+ (?:ms|s|min)) late(?<rest>.*)\.$/;
 const LOSS = /^The (?<subject>.+) was delayed by (?<delay>.+), and didn’t reach (?<receiver>.+)\.$/;
 
-const subjects: Subject[] = [
-  ...(await loadSandboxes()).map(({ lesson, sandbox, module }) => ({
-    name: `the sandbox of ${lesson}`,
-    system: sandbox,
-    module,
-    getResult: (judge: Judge) => getSandboxResult(sandbox, judge),
-  })),
-  ...(await loadCoursePuzzles()).flatMap(({ puzzle, module }) =>
-    module && puzzle.kind === 'live'
-      ? { name: puzzle.id, system: puzzle, module, getResult: (judge: Judge) => getLiveResult(puzzle, judge) }
-      : [],
-  ),
-];
+const subjects: Subject[] = (await loadCoursePuzzles()).flatMap(({ puzzle, module }) =>
+  module && puzzle.kind === 'live' ? { name: puzzle.id, system: puzzle, module } : [],
+);
 
 /** Drags the first arrow of each kind on each link a little, to the end, and to a receiver that crashes before that. */
 function listDrags({ system, module }: Subject): (readonly [LateMove, ...LiveMove[]])[] {
@@ -123,7 +110,7 @@ test('a result first says what became of the dragged message', () => {
   for (const subject of subjects)
     for (const moves of listDrags(subject)) {
       const judge = judgeTry(subject.system, subject.module, moves);
-      const { reason, caseReason } = subject.getResult(judge);
+      const { reason, caseReason } = getLiveResult(subject.system, judge);
       const text = reason.slice(0, reason.length - caseReason.length).trim();
       try {
         forms.add(checkSentence(subject, moves[0], judge.run.trace, text));

@@ -4,7 +4,7 @@ import { formatMessageName, formatNode, getLabels } from '#/engine/presentation/
 import { readMessages, type TracedMessage } from '#/engine/presentation/read-trace';
 import { canonicalJson } from '#/engine/sim';
 import { formatDuration, formatList } from '#/engine/text';
-import type { LiveSystem } from '../schema/sandbox';
+import type { LiveSystem } from '../schema/live-system';
 import type { Judge } from './judge';
 import { type LaneArrow, type LaneDiagram, readLaneDiagram } from './lane-diagram';
 import { getMessageId } from './live-moves';

@@ -4,7 +4,7 @@ import { groups, range } from 'd3-array';
 import type { ProtocolModule } from '#/engine/contracts';
 import type { Micros } from '#/engine/sim';
 import { ms } from '#/engine/units';
-import type { LiveSystem } from '../schema/sandbox';
+import type { LiveSystem } from '../schema/live-system';
 import { getSpan, isValidSpan } from './fault-spans';
 import type { GoalPuzzle } from './harder-goal';
 import { listSliderMoves, removeRepeats, type Try } from './list-tries';

@@ -9,7 +9,7 @@ import { getFaultDefaults, listLinksToIsolate, MAX_DELAY_FACTOR } from '#/engine
 import type { Micros } from '#/engine/sim';
 import { draw, Purpose, scaleToRange } from '#/engine/sim/rng';
 import type { LivePuzzle } from '../schema/puzzle';
-import type { LiveSystem, Sandbox } from '../schema/sandbox';
+import type { LiveSystem } from '../schema/live-system';
 import { canEnd, getSpan, getSpanFrom, getStartUs, hasFixedDuration, placeFaults } from './fault-spans';
 import { listMarkedTimes } from './lane-diagram';
 import { findSlider, judgeTry, parseTry, readTryDiagram, setUpTry } from './live';
@@ -220,12 +220,11 @@ function listDefaultTries(
   system: LiveSystem,
   module: ProtocolModule,
   solution: Try,
-  pairCount: number,
 ): SweptTries {
   const gestures = listGestures(system, module);
   const laterMoments = (system.moments ?? []).slice(1).map(({ id }): Try => [{ type: 'moment', id }]);
   const singles = gestures.flatMap((moves) => [moves, ...laterMoments.map((at) => [...moves, ...at])]);
-  const pairs = range(pairCount).map((seed) => addMoves(pick(singles, seed, 0), pick(gestures, seed, 1)));
+  const pairs = range(PAIRS).map((seed) => addMoves(pick(singles, seed, 0), pick(gestures, seed, 1)));
   const all = [
     solution,
     ...singles,
@@ -252,46 +251,9 @@ export function listAuditedTries(
 ): SweptTries {
   const solution = parseTry(puzzle, module, puzzle.solution) ?? [];
   const others = combine([
-    listDefaultTries(puzzle, module, solution, PAIRS),
+    listDefaultTries(puzzle, module, solution),
     listSpanTries(puzzle, module, solution, sweep),
   ]);
   const [alone = [], inSolution = []] = listLateTries(puzzle, module, [[], solution], others, sweep);
   return combine([others, { all: [...alone, ...inSolution], basic: new Set(alone) }]);
-}
-
-/** Lists each combination of switches that are off, starting with none. */
-export const listSwitchSettings = ({ switches }: Sandbox): readonly Try[] =>
-  range(1 << switches.length).map(
-    (bits): Try => switches.flatMap(({ id }, i) => (bits & (1 << i) ? { type: 'off', id } : [])),
-  );
-
-/** Lists the tries of a sandbox's audit, with every setting of its switches. A sample shares its spans among them. */
-export function listSandboxTries(
-  sandbox: Sandbox,
-  module: ProtocolModule,
-  sweep: Sweep = 'sample',
-): SweptTries {
-  const attack = parseTry(sandbox, module, sandbox.attack) ?? [];
-  const settings = listSwitchSettings(sandbox);
-  const roundAttacks = sandbox.switches.map((safeguard) => parseTry(sandbox, module, safeguard.attack) ?? []);
-  const pairCount = (module.meter ? SPAN_SAMPLE.load : SPAN_SAMPLE.plain) / 2;
-  const { all, basic } = combine([
-    listDefaultTries(sandbox, module, attack, pairCount),
-    listSpanTries(sandbox, module, attack, sweep),
-  ]);
-  const parts = settings.map((setting, i) => {
-    const isTried = (moves: Try, index: number) =>
-      sweep === 'all' ||
-      index === 0 ||
-      (basic.has(moves) && (i === 0 || !module.meter)) ||
-      index % settings.length === i;
-    const addSetting = (moves: Try): Try => [...moves, ...setting];
-    return {
-      all: [setting, ...all.filter(isTried).map(addSetting)],
-      basic: new Set([...basic].map(addSetting)),
-    };
-  });
-  const others = combine([{ all: [attack, [], ...roundAttacks], basic: new Set() }, ...parts]);
-  const late = listLateTries(sandbox, module, settings, others, sweep).flat();
-  return combine([others, { all: late, basic: new Set(late) }]);
 }

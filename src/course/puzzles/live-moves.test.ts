@@ -23,7 +23,6 @@ const SAVED_IDS: { readonly [Type in LiveMove['type']]: readonly [string, LiveMo
   ],
   slider: ['slider -0.5', { type: 'slider', value: -0.5 }],
   moment: ['moment late', { type: 'moment', id: 'late' }],
-  off: ['off fencing', { type: 'off', id: 'fencing' }],
   setting: ['setting order "first wins"', { type: 'setting', id: 'order', value: 'first wins' }],
 };
 

@@ -1,7 +1,5 @@
 import { loadProtocol } from '#/protocols/load-protocol';
 import type { Puzzle } from '../schema/puzzle';
-import type { Sandbox } from '../schema/sandbox';
-import type { LoadedSandbox } from './sandbox';
 import type { LoadedPuzzle, Solution } from './solution';
 
 /** Adds the protocol that a puzzle runs on. A brief needs none. */
@@ -9,8 +7,3 @@ export const loadModule = async (puzzle: Puzzle, solution: Solution): Promise<Lo
   puzzle.kind === 'brief'
     ? { puzzle, solution, module: null }
     : { puzzle, solution, module: await loadProtocol(puzzle.scenario.protocol) };
-
-export const loadSandboxModule = async (sandbox: Sandbox): Promise<LoadedSandbox> => ({
-  sandbox,
-  module: await loadProtocol(sandbox.scenario.protocol),
-});

@@ -22,4 +22,4 @@ export const hasWonPlayground = (
   wonKeys: readonly string[],
 ): boolean =>
   wonKeys.filter((key) => isPlaygroundKey(key, slug)).length >= GOAL_COUNT ||
-  wonKeys.some((key) => puzzleIds.some((id) => isRoundKey(key, id)));
+  wonKeys.some((key) => isRoundKey(key) && puzzleIds.includes(key.split('/')[0] ?? ''));

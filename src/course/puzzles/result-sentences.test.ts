@@ -2,41 +2,8 @@
 
 import { assert, expect, test } from 'vitest';
 import type { LivePuzzle } from '../schema/puzzle';
-import { loadCoursePuzzle, loadSandboxes } from './course-puzzles.fixture';
+import { loadCoursePuzzle } from './course-puzzles.fixture';
 import { getLiveResult, judgeTry, parseTry } from './live';
-import { getSandboxResult } from './sandbox';
-
-async function playSandbox(lesson: string, ids: string) {
-  const [{ sandbox, module } = expect.unreachable()] = await loadSandboxes([lesson]);
-  const moves = parseTry(sandbox, module, ids.split(', '));
-  assert(moves);
-  const judge = judgeTry(sandbox, module, moves);
-  const { outcome, reason } = getSandboxResult(sandbox, judge);
-  return `${outcome.text}. ${reason}`;
-}
-
-test.each([
-  [
-    'transport-is-free',
-    'delay phone tracker 2000ms from 29000ms to 48600ms, crash tracker from 50115ms',
-    'a push can’t make a slow message faster',
-  ],
-  [
-    'causal',
-    'delay Bob Cem 4000ms from 4400ms to 11000ms, crash Cem from 10654ms',
-    'another copy of a lost message arrived',
-  ],
-  ['isolation', 'late committed 1 database>ann 3000ms', 'didn’t hear “committed” in time'],
-  [
-    'crdts',
-    'late list 1 sam>kim 2600ms',
-    '“+ham, −cheese” reached Kim 2.6 s late, but a repeat of it came first.',
-  ],
-  ['latency-is-zero', 'late request 1 phone>server 580ms', 'A message was only slow'],
-  ['network-is-homogeneous', 'late order 2 office>kitchen 1000ms', 'round trip was suddenly slower'],
-])('%s reports only what has happened: %s', async (lesson, ids, expected) => {
-  expect(await playSandbox(lesson, ids)).toContain(expected);
-});
 
 test('cap doesn’t say that B came back if it paid before a crash that never ends', async () => {
   const { puzzle, module } = await loadCoursePuzzle<LivePuzzle>('cap', 'rob-the-bank');

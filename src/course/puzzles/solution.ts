@@ -40,8 +40,8 @@ interface Loaded<Kind extends Puzzle, Module> {
   readonly module: Module;
   /** Of the terms in its rules. Only pages load them. */
   readonly definitions?: TermDefinitions | undefined;
-  /** What its lesson's playground or sandbox is called, and its address. Only pages set it. */
-  readonly ending?: { readonly name: string; readonly path: string } | undefined;
+  /** The address of its lesson's playground, if that has one. Only pages set it. */
+  readonly playgroundPath?: string | undefined;
 }
 
 export type LoadedBrief = Loaded<Brief, null>;

@@ -4,7 +4,7 @@ import type { Mark } from '#/engine/contracts';
 import { drawMoment } from '../node/golden/draw-run';
 import type { Judge } from '../puzzles/judge';
 import { readRunDiagram } from '../puzzles/live';
-import type { LiveSystem } from '../schema/sandbox';
+import type { LiveSystem } from '../schema/live-system';
 
 interface LaneEnd {
   readonly node: string;

@@ -2,9 +2,8 @@
 
 import { describe, it } from 'vitest';
 import { sample, testSeed } from '#/engine/sim/testing/sample.fixture';
-import { loadSandboxes } from '../puzzles/course-puzzles.fixture';
 import { expectTrueResults, expectTrueRuns, lessons } from './lesson-results.fixture';
-import { listSandboxRuns, listSpanRuns, loadArticlePuzzles } from './puzzle-runs.fixture';
+import { listSpanRuns, loadArticlePuzzles } from './puzzle-runs.fixture';
 
 const STRIDE = 9;
 
@@ -18,8 +17,6 @@ describe.each(lessons)(`%s gives true results with seed ${testSeed}`, (slug, sce
   it('with moved and repaired faults', async () => {
     for (const loaded of await loadArticlePuzzles(slug))
       await expectTrueRuns(sample(listSpanRuns(loaded, loaded.module.meter ? 20 : 150), 3));
-    for (const loaded of await loadSandboxes([slug]))
-      await expectTrueRuns(sample(listSandboxRuns(loaded, loaded.module.meter ? 60 : 600), 3));
   });
 
   it('at extreme settings', () =>

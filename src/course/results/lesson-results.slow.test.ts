@@ -2,13 +2,12 @@
 
 import { expect, it } from 'vitest';
 import { selectBySeed, testSeed } from '#/engine/sim/testing/sample.fixture';
-import { loadSandboxes } from '../puzzles/course-puzzles.fixture';
 import { describeTry } from '../puzzles/describe-try';
 import { getFullRules } from '../puzzles/full-rules';
 import { listAuditedTries } from '../puzzles/list-tries';
 import { judgeTry } from '../puzzles/live';
 import { expectTrueResults, expectTrueRuns, lessons, sampledLessons } from './lesson-results.fixture';
-import { listPuzzleRuns, listSandboxRuns, listSpanRuns, loadArticlePuzzles } from './puzzle-runs.fixture';
+import { listPuzzleRuns, listSpanRuns, loadArticlePuzzles } from './puzzle-runs.fixture';
 
 it.each(lessons)('%s suggests a moment, a downtime and a delay for faults', (_, { faultDefaults }) => {
   expect(faultDefaults).toBeDefined();
@@ -32,7 +31,6 @@ it.each(sampledLessons)('%s gives true results in a sample of its puzzles’ tri
     const count = loaded.module.meter ? 3 : 12;
     await expectTrueRuns([...listPuzzleRuns(loaded, count), ...listSpanRuns(loaded, count)]);
   }
-  for (const loaded of await loadSandboxes([slug])) await expectTrueRuns(listSandboxRuns(loaded, 24));
 });
 
 const listNumbers = (text: string) =>

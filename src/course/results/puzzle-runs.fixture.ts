@@ -5,24 +5,22 @@ import type { ProtocolModule } from '#/engine/contracts';
 import type { RunSetup } from '#/engine/runs/record-run';
 import { getFaultDefaults } from '#/engine/scenario/faults';
 import { canonicalJson } from '#/engine/sim';
-import { SANDBOX_ID } from '../heading-id';
 import { loadCoursePuzzles } from '../puzzles/course-puzzles.fixture';
 import { getInitialDefence, getTrialVariant, isAttack, listDefences } from '../puzzles/defend';
-import { listAuditedTries, listSandboxTries, listSpanTries, type Try } from '../puzzles/list-tries';
+import { listAuditedTries, listSpanTries, type Try } from '../puzzles/list-tries';
 import { parseTry, setUpTry } from '../puzzles/live';
 import { getLiveMoveId, type LiveMove } from '../puzzles/live-moves';
 import { mergeVariants } from '../puzzles/merge-variants';
-import type { LoadedSandbox } from '../puzzles/sandbox';
 import { isSoundDefence, type LoadedPuzzle } from '../puzzles/solution';
 import type { LivePuzzle, SimulatedPuzzle } from '../schema/puzzle';
-import type { LiveSystem } from '../schema/sandbox';
+import type { LiveSystem } from '../schema/live-system';
 
 const MAX_SLIDER_FIXES = 3;
 
 export interface NamedRun extends RunSetup {
   /** Says how to play it: "safe-bank: majority". */
   readonly name: string;
-  /** Set for a try of a Live puzzle or a sandbox. */
+  /** Set for a try of a Live puzzle. */
   readonly moves?: Try;
 }
 
@@ -105,9 +103,6 @@ export function listSolutionRuns(puzzle: LivePuzzle, module: ProtocolModule, cou
     .filter((moves) => moves !== null);
   return toRuns(puzzle.id, puzzle, module, tries);
 }
-
-export const listSandboxRuns = ({ sandbox, module }: LoadedSandbox, count: number): NamedRun[] =>
-  toRuns(SANDBOX_ID, sandbox, module, pickEvenly(listSandboxTries(sandbox, module, 'all').all, count));
 
 /** Lists the timed runs of up to `count` tries of a puzzle, and of its solution. A Break has none. */
 export function listPuzzleRuns(

@@ -1,18 +1,16 @@
 /** Verifies the puzzles of a lesson, and that their ids are unique in the course. */
 
 import { loadProtocol } from '#/protocols/load-protocol';
-import { SANDBOX_ID } from '../heading-id';
 import type { RawLesson } from '../parse-content';
 import { verifyPlayground } from '../playground/verify-playground';
 import { verifyBrief } from './brief';
 import type { ComponentUsage } from './component-usage';
 import { verifyPuzzle } from './puzzle';
-import { verifySandbox } from './sandbox';
 import { listPlacedStills } from './stills';
 import { failed, failIfAny, failOnThrow, type ItemResult } from './verification-result';
 
 /**
- * Returns one result per puzzle, which covers its stills, and one for the playground or sandbox.
+ * Returns one result per puzzle, which covers its stills, and one for the playground.
  * @param usages The components of `lesson.mdx`, in order.
  */
 export async function verifyLessonPuzzles(
@@ -31,13 +29,6 @@ export async function verifyLessonPuzzles(
         ? verifyBrief(puzzle, solution)
         : verifyPuzzle(puzzle, await loadProtocol(puzzle.scenario?.protocol ?? 'rpc'), solution, ownStills);
     results.push({ lesson, kind: 'puzzle', id: String(puzzle.id), ...result });
-  }
-  if (raw.sandbox !== undefined) {
-    const result = await verifySandbox(
-      raw.sandbox,
-      puzzles.map(({ puzzle }) => puzzle),
-    );
-    results.push({ lesson, kind: 'puzzle', id: SANDBOX_ID, ...result });
   }
   if (playground) {
     const result = failOnThrow(() =>

@@ -39,7 +39,7 @@ it('rejects a question whose section follows the quiz', () => {
   expect(verify('Quiz', 'Lost replies').detail).toContain('Question which needs "Lost replies"');
 });
 
-it.each(['Pitfalls', 'Sandbox', 'Playground'])('rejects <%s> after the quiz', (name) => {
+it.each(['Pitfalls', 'Playground'])('rejects <%s> after the quiz', (name) => {
   const components = ['Quiz', name].map((component, i) => ({ component, attributes: {}, line: i + 1 }));
   expect(verifyPage({ components, sections: ['Lost replies'] }, data).detail).toContain(
     `Line 2: move <${name}> before <Quiz>.`,

@@ -33,7 +33,7 @@ import {
   type SimulatedPuzzle,
   simulatedPuzzleSchema,
 } from '../schema/puzzle';
-import type { LiveSystem } from '../schema/sandbox';
+import type { LiveSystem } from '../schema/live-system';
 import { stripTerms } from '../term-markup';
 import { type PlacedStill, verifyStill } from './stills';
 import { failed, failIfAny, failOnThrow, type VerificationResult } from './verification-result';

@@ -26,7 +26,6 @@ const INTRODUCTION = `# Lesson data reference
 | \`lesson.ts\` | [\`claims\`](#claim) and [\`quiz\`](#question); optionally \`finalQuestion\` and \`extraScenarios\` (see [lessonData](#lessondata)) |
 | \`puzzles.ts\` | Two to five required [puzzles](#puzzleschema) and any optional ones, as the default export ([guide](../src/course/puzzles/README.md)) |
 | \`playground.ts\` | The [playground](../src/course/playground/README.md), as the default export |
-| \`sandbox.ts\` | In a lesson without a playground: the [sandbox](#sandboxschema), as the default export ([guide](../src/course/puzzles/README.md)) |
 | \`pictures.ts\` | The lesson’s [pictures](../src/course/pictures/README.md) and the checks of its stills, as named exports |
 | \`lesson.mdx\` | The [front matter](#frontmatter), then prose and the [components](../lessons/COMPONENTS.md) that place the puzzles |
 | \`tests/\` | Its [oracle and golden files](../lessons/README.md#a-lessons-tests) |
@@ -77,7 +76,7 @@ Import these builders from [\`#/course/author\`](../src/course/author/index.ts).
 | \`definePuzzles({ kind: 'live', … }, …)\` | The default export of \`puzzles.ts\`: a list of [puzzles](#puzzleschema) |
 | \`say('She paid {charges} times.', run.counts('charges', 2))\` | A text for the runs that meet all its [conditions](#condition), in \`explanations\`, \`misses\`, \`deadEnds\` or \`failures\`. \`{charges}\` is replaced by that fact of the spec |
 | \`sayTiming('The cut came too late.', …)\` | Like \`say\`, for a miss that draws attention to the ends of the learner’s faults |
-| \`defineTimeline({ lanes, … })\`, \`defineSandbox({ switches, … })\` | The [lanes](#timeline) that several puzzles share, and the default export of \`sandbox.ts\` |
+| \`defineTimeline({ lanes, … })\` | The [lanes](#timeline) that several puzzles share |
 | \`goal('$20 is charged', 'She didn’t pay twice', run.counts('charges', 2))\` | One of a Break’s \`goals\`, with the headline of a play that misses it |
 | \`not(a, b)\`, \`anyOf(a, b)\`, \`allOf(a, b)\` | Not all of these conditions hold, at least one does, or all do |
 | \`now.node('S3', { state: { role: 'leader' } })\`, \`now.stores('A', 'log', 7)\` | At present, the node has these fields, or its disk has this value under the key |
@@ -126,7 +125,7 @@ export function formatLessonReference(): string {
   ].map((path) => readFileSync(path, 'utf8'));
   const text = generateSchemaReference(
     sources,
-    ['FrontMatter', 'lessonData', 'puzzleSchema', 'sandboxSchema'],
+    ['FrontMatter', 'lessonData', 'puzzleSchema'],
     {
       measureNames,
       objectNames,

@@ -6,7 +6,7 @@ import {
   getExplanationAnchor,
   getHeadingId,
   getPuzzleAnchor,
-  SANDBOX_ID,
+  PLAYGROUND_ANCHOR,
   TAKEAWAYS_HEADING,
 } from '../../course/heading-id';
 import { listPlacedIds } from '../../course/puzzles/placed-puzzles';
@@ -33,8 +33,7 @@ const LINK_PATTERNS = [
 
 /** The ids that a lesson's components add to its page. */
 const COMPONENT_IDS = {
-  Sandbox: [SANDBOX_ID],
-  Playground: [SANDBOX_ID],
+  Playground: [PLAYGROUND_ANCHOR],
   Recap: [BUG_AND_FIX_HEADING, TAKEAWAYS_HEADING].map(getHeadingId),
   InProduction: ['in-production'],
 };

@@ -7,8 +7,8 @@ import { COURSE_FILE } from '../../course/node/read-course.ts';
 import type { ListedPuzzle } from '../../course/puzzles/solution';
 import type { TermDefinitions } from '../../course/term-markup.ts';
 
-/** Matches the name of a lesson's `solutions.json`, its `sandbox.ts`, and its files that end in `puzzles.ts` or `brief.ts`. */
-export const PUZZLE_FILE = /(puzzles\.ts|brief\.ts|^sandbox\.ts|^solutions\.json)$/;
+/** Matches the name of a lesson's `solutions.json`, and its files that end in `puzzles.ts` or `brief.ts`. */
+export const PUZZLE_FILE = /(puzzles\.ts|brief\.ts|^solutions\.json)$/;
 
 /** Returns absolute paths. */
 export const listPuzzleFiles = (root: string, slug: string): string[] =>
@@ -59,9 +59,7 @@ export const generatePuzzlesModule = (
     `export const listedIds = ${JSON.stringify(listedIds)};`,
     `export const definitions = ${JSON.stringify(definitions)};`,
     `export { default as puzzles } from '/lessons/${slug}/puzzles.ts';`,
-    existsSync(join(root, 'lessons', slug, 'sandbox.ts'))
-      ? `export { default as sandbox } from '/lessons/${slug}/sandbox.ts';`
-      : 'export const sandbox = null;',
+    `export const hasPlayground = ${existsSync(join(root, 'lessons', slug, 'playground.ts'))};`,
     existsSync(join(root, 'lessons', slug, 'solutions.json'))
       ? `export { default as solutions } from '/lessons/${slug}/solutions.json';`
       : 'export const solutions = {};',

@@ -46,7 +46,7 @@ declare module 'virtual:lesson-puzzle-loaders' {
       /** In the lesson's order, without those of the final test. It spares a lesson the whole index. */
       listedIds: readonly string[];
       /** Null if the lesson has a playground, which is a chunk of its own. */
-      sandbox: import('#/course/schema/sandbox').Sandbox | null;
+      hasPlayground: boolean;
       solutions: Record<string, import('#/course/puzzles/solution').Solution>;
       definitions: import('#/course/term-markup').TermDefinitions;
     }>

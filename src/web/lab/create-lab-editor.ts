@@ -11,7 +11,7 @@ import {
   type LastingFault,
   type LiveMove,
 } from '#/course/puzzles/live-moves';
-import type { LiveSystem } from '#/course/schema/sandbox';
+import type { LiveSystem } from '#/course/schema/live-system';
 import { formatNode } from '#/engine/presentation/labels';
 import { getFaultDefaults, listLinksToIsolate, type TimedCommand } from '#/engine/scenario/faults';
 import type { Command, FaultVerb, MessageName, Micros, NodeId } from '#/engine/sim';

@@ -4,16 +4,16 @@ import { formatImportResult } from './import-result';
 import { MAX_CHARACTERS } from './limits';
 import styles from './ProgressPanel.module.css';
 import { downloadProgress, PROGRESS_FILE, ProgressWarning } from './ProgressWarning';
-import { formatSavedCode, listSavedDesigns, SAVED_CODE_FILE, SAVED_DESIGNS_FILE } from './saved-code';
-import { getProgressStore, useHasSavedCode, useHasSavedDesigns, useProgressNotice } from './use-progress';
+import { getProgressStore, useHasRemovedWork, useProgressNotice } from './use-progress';
+
+const REMOVED_WORK_FILE = 'faultline-removed-features.txt';
 
 /** Lets the learner export, import or delete their progress. */
 export function ProgressPanel() {
   const [status, setStatus] = useState('');
   const [isConfirming, setIsConfirming] = useState(false);
   const notice = useProgressNotice();
-  const hasCode = useHasSavedCode();
-  const hasDesigns = useHasSavedDesigns();
+  const hasRemovedWork = useHasRemovedWork();
   const fileInput = useRef<HTMLInputElement>(null);
   const toast = useToast();
   // The panel is in the footer, where a message would go unnoticed.
@@ -26,23 +26,14 @@ export function ProgressPanel() {
     setStatus(describeDownload(PROGRESS_FILE));
   }
 
-  function exportCode(): void {
-    downloadText(
-      SAVED_CODE_FILE,
-      formatSavedCode(getProgressStore().store.getState().progress),
-      'text/plain',
-    );
-    setStatus(describeDownload(SAVED_CODE_FILE));
-  }
-
-  async function exportDesigns(): Promise<void> {
+  async function exportRemovedWork(): Promise<void> {
     // Every page has this panel, and few readers need the decoder.
-    const formatter = await import('#/course/designs/format-saved-designs').catch(() => undefined);
+    const formatter = await import('./format-removed-work').catch(() => undefined);
     if (!formatter)
       return setStatus('The file couldn’t be made. Check your connection, and reload the page.');
-    const sources = listSavedDesigns(getProgressStore().store.getState().progress);
-    downloadText(SAVED_DESIGNS_FILE, formatter.formatSavedDesigns(sources), 'text/plain');
-    setStatus(describeDownload(SAVED_DESIGNS_FILE));
+    const { progress } = getProgressStore().store.getState();
+    downloadText(REMOVED_WORK_FILE, formatter.formatRemovedWork(progress), 'text/plain');
+    setStatus(describeDownload(REMOVED_WORK_FILE));
   }
 
   async function importFile(event: ChangeEvent<HTMLInputElement>): Promise<void> {
@@ -75,14 +66,9 @@ export function ProgressPanel() {
         <Button variant="quiet" onClick={() => fileInput.current?.click()}>
           Open a file
         </Button>
-        {hasCode && (
-          <Button variant="quiet" onClick={exportCode}>
-            Download your code
-          </Button>
-        )}
-        {hasDesigns && (
-          <Button variant="quiet" onClick={() => void exportDesigns()}>
-            Download your designs
+        {hasRemovedWork && (
+          <Button variant="quiet" onClick={() => void exportRemovedWork()}>
+            Download work from removed features
           </Button>
         )}
         <Button variant="quiet" onClick={() => setIsConfirming(true)}>

@@ -3,7 +3,8 @@ import { type Draft, emptyExerciseProgress, mergeExercises } from './exercise-pr
 import { deliverAllEvents, FakeBrowser } from './fake-browser.fixture';
 import { PROGRESS_KEY } from './progress';
 import type { ProgressStore } from './progress-store';
-import { formatSavedCode, hasSavedCode } from './saved-code';
+import { formatRemovedWork } from './format-removed-work';
+import { hasRemovedWork } from './removed-work';
 
 const createDraft = (id: string, source: string, changes: Partial<Draft> = {}): Draft => ({
   id,
@@ -67,12 +68,10 @@ it('writes every draft into the code file, or only those of one exercise', async
     sagas: { hints: 1 },
   });
   const progress = getProgress(await browser.open());
-  const raft = '// raft: draft 2 of 2\n\nnewer\n\n// raft: draft 1 of 2, passed\n\nolder\n';
-  expect(formatSavedCode(progress, 'raft')).toBe(raft);
-  expect(formatSavedCode(progress)).toContain(raft);
-  expect(formatSavedCode(progress)).toContain('// outbox: draft 1 of 1\n\nrelay\n');
-  expect(hasSavedCode(progress)).toBe(true);
-  expect(hasSavedCode(progress, 'sagas')).toBe(false);
+  const text = formatRemovedWork(progress);
+  expect(text).toContain('# Code for raft: draft 2 of 2\n\nnewer\n\n# Code for raft: draft 1 of 2, passed\n\nolder\n');
+  expect(text).toContain('# Code for outbox: draft 1 of 1\n\nrelay\n');
+  expect(hasRemovedWork(progress)).toBe(true);
 });
 
 it('treats the date of a draft from the future as now', async () => {

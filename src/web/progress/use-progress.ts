@@ -20,7 +20,7 @@ import {
 } from './progress';
 import { createProgressStore, initialState, type ProgressState, type ProgressStore } from './progress-store';
 import type { PuzzleProgress } from './puzzle-progress';
-import { hasSavedCode, listSavedDesigns } from './saved-code';
+import { hasRemovedWork } from './removed-work';
 import type { StorageStatus } from './storage-status';
 
 let instance: ProgressStore | null = null;
@@ -51,7 +51,7 @@ export async function saveVisit(save: (progress: Progress) => void): Promise<voi
   if (getEntryKey() !== deletionEntryKey) save(store.getState().progress);
 }
 
-/** Saves the play of a harder goal, a sandbox or the tour, which earns no credit. */
+/** Saves the play of a harder goal, a playground or the tour, which earns no credit. */
 export const saveUngradedPlay = (key: string, play: SavedPlay): void =>
   getProgressStore().savePlay(key, play, { isWin: () => false, isUnaided: () => true });
 
@@ -100,12 +100,8 @@ export function useProgressNotice(): string | null {
   return useProgress((state) => state.notice);
 }
 
-export function useHasSavedCode(): boolean {
-  return useProgress((state) => hasSavedCode(state.progress));
-}
-
-export function useHasSavedDesigns(): boolean {
-  return useProgress((state) => listSavedDesigns(state.progress).length > 0);
+export function useHasRemovedWork(): boolean {
+  return useProgress((state) => hasRemovedWork(state.progress));
 }
 
 export function useHasWorkToKeep(): boolean {

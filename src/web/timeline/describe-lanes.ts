@@ -41,10 +41,8 @@ function listEvents({ lanes, arrows, bars, marks }: LaneDiagram, axis: TimelineR
  * @param end Where playback ends.
  */
 export function describeLanes(diagram: LaneDiagram, axis: TimelineRange, end: number): string[] {
-  const { deadline, lanes } = diagram;
   return listEvents(diagram, axis, end)
     .map(({ at, text }) => `At ${formatValue(axis, at)}, ${text}.`)
-    .concat(deadline ? `${lanes[deadline.lane]} has a timeout at ${formatValue(axis, deadline.at)}.` : [])
     .concat(diagram.note ? `${diagram.note}.` : []);
 }
 

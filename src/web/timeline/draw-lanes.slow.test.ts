@@ -1,6 +1,6 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { loadCoursePuzzles, loadSandboxes } from '#/course/puzzles/course-puzzles.fixture';
+import { loadCoursePuzzles } from '#/course/puzzles/course-puzzles.fixture';
 import { toGoalPuzzle } from '#/course/puzzles/harder-goal';
 import type { LaneDiagram } from '#/course/puzzles/lane-diagram';
 import { addLateMessages, listSpanTries } from '#/course/puzzles/list-tries';
@@ -23,8 +23,7 @@ const FURTHER_ROWS_HEIGHT = 1.2 * FONT_SIZE;
 const STRIDE = 80;
 
 const slugs = lessons.map(([slug]) => slug);
-const systems = [
-  ...(await loadCoursePuzzles(slugs)).flatMap(({ puzzle, module }) =>
+const systems = (await loadCoursePuzzles(slugs)).flatMap(({ puzzle, module }) =>
     module && puzzle.kind === 'live'
       ? [puzzle, ...(puzzle.harderGoal ? [toGoalPuzzle(puzzle, puzzle.harderGoal)] : [])].map((system) => ({
           name: system.id,
@@ -33,14 +32,7 @@ const systems = [
           solution: system.solution,
         }))
       : [],
-  ),
-  ...(await loadSandboxes(slugs)).map(({ lesson, sandbox, module }) => ({
-    name: `the sandbox of ${lesson}`,
-    system: sandbox,
-    module,
-    solution: sandbox.attack,
-  })),
-].filter(({ system }) => system.timeline);
+  ).filter(({ system }) => system.timeline);
 
 describe.each(systems)('the lanes of $name', ({ system, module, solution }) => {
   const winning = parseTry(system, module, solution) ?? [];

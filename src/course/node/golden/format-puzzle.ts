@@ -8,9 +8,8 @@
 
 import type { ProtocolModule } from '#/engine/contracts';
 import { SimulationError } from '#/engine/sim';
-import { SANDBOX_ID } from '../../heading-id';
 import { type CasePlays, getCaseKey } from '../../puzzles/audit-break';
-import { getRoundPrefix, HARDER_GOAL_PREFIX, isMainPlay, TRY_SEPARATOR } from '../../puzzles/audit-live';
+import { HARDER_GOAL_PREFIX, isMainPlay, TRY_SEPARATOR } from '../../puzzles/audit-live';
 import { listDeadEndCases, startBreak } from '../../puzzles/break';
 import { findDecidingEvent } from '../../puzzles/deciding-event';
 import { type Defence, formatDefence, getTrialVariant, hasSlider, listDefences } from '../../puzzles/defend';
@@ -20,14 +19,11 @@ import { findAttack } from '../../puzzles/find-attack';
 import { toGoalPuzzle } from '../../puzzles/harder-goal';
 import type { Judge } from '../../puzzles/judge';
 import { findFirstKeyMoment, findKeyMoment, type KeyMoment } from '../../puzzles/key-moment';
-import { getLiveResult, judgeTry, parseTry, setUpTry, type TryResult } from '../../puzzles/live';
+import { getLiveResult, judgeTry, parseTry, setUpTry } from '../../puzzles/live';
 import { getBreakOutcome, getTrialOutcome, judgeDay, type PuzzleOutcome } from '../../puzzles/outcome';
 import type { Play } from '../../puzzles/play';
-import { getRoundResult, type LoadedRound, loadRound } from '../../puzzles/rounds';
-import { formatBadge, getSandboxResult, type LoadedSandbox } from '../../puzzles/sandbox';
 import { getTrialResults, type LoadedPuzzle } from '../../puzzles/solution';
 import type { BreakPuzzle, DefendPuzzle, LivePuzzle, Trial } from '../../schema/puzzle';
-import type { LiveSystem } from '../../schema/sandbox';
 import { stripTerms } from '../../term-markup';
 import { drawMoment, drawRun } from './draw-run';
 import { formatBrief } from './format-brief';
@@ -147,11 +143,10 @@ function formatKeyMoment(moment: KeyMoment | null): string[] {
 
 /** Prints each sentence with the tries that give it. Its numbers and its marks are those of the first. */
 function formatTries(
-  system: LiveSystem,
+  system: LivePuzzle,
   module: ProtocolModule,
   start: { readonly label: string; readonly moves: readonly string[]; readonly text: string },
   plays: readonly string[],
-  getResult: (judge: Judge) => TryResult & { readonly verdict: string },
 ): string[] {
   const keepNew = createNewItemFilter();
   function drawTry(ids: readonly string[]) {
@@ -160,7 +155,7 @@ function formatTries(
     const setup = setUpTry(system, module, moves);
     const { runHash, end } = drawRun(setup.scenario, module, setup, DAY_FRAME_GROWTH);
     const judge = judgeTry(system, module, moves);
-    const result = getResult(judge);
+    const result = getLiveResult(system, judge);
     const moment = findKeyMoment(result.source?.keyMoment, setup, judge);
     return {
       ...result,
@@ -174,20 +169,13 @@ function formatTries(
     ...initial.marks,
     ...plays.flatMap((tries) => {
       const [first = ''] = tries.split(TRY_SEPARATOR);
-      const { verdict, outcome, reason, runHash, marks } = drawTry(first ? first.split(', ') : []);
-      return [`${verdict}: ${formatOutcome(outcome, null)} > ${reason}`, `  #${runHash} ${tries}`, ...marks];
+      const { isWon, outcome, reason, runHash, marks } = drawTry(first ? first.split(', ') : []);
+      return [`${isWon ? 'win' : 'miss'}: ${formatOutcome(outcome, null)} > ${reason}`, `  #${runHash} ${tries}`, ...marks];
     }),
   ];
 }
 
-const toHealthyStart = (text: string) => ({ label: 'healthy', moves: [], text });
-
-const withVerdict = (puzzle: LivePuzzle) => (judge: Judge) => {
-  const result = getLiveResult(puzzle, judge);
-  return { ...result, verdict: result.isWon ? 'win' : 'miss' };
-};
-
-/** Lists the plays of a harder goal or a round, by its prefix, or else the others. */
+/** Lists the plays of a harder goal, by its prefix, or else the others. */
 const listPlays = (plays: CasePlays, prefix?: string): string[] =>
   Object.entries(plays).flatMap(([key, tries]) =>
     (prefix ? key.startsWith(prefix) : isMainPlay(key)) ? tries : [],
@@ -197,9 +185,8 @@ export function formatLive({ puzzle, module }: LoadedPuzzle<LivePuzzle>, plays: 
   const lines = formatTries(
     puzzle,
     module,
-    toHealthyStart(puzzle.healthy),
+    { label: 'healthy', moves: [], text: puzzle.healthy },
     listPlays(plays),
-    withVerdict(puzzle),
   );
   if (!puzzle.harderGoal) return lines;
   const { text, hint, start, prompt } = puzzle.harderGoal;
@@ -213,37 +200,7 @@ export function formatLive({ puzzle, module }: LoadedPuzzle<LivePuzzle>, plays: 
       module,
       { label: 'start', moves: start, text: prompt },
       listPlays(plays, HARDER_GOAL_PREFIX),
-      withVerdict(harder),
     ),
-  ];
-}
-
-function formatRound(loaded: LoadedRound, plays: CasePlays): string[] {
-  const { safeguard, round, system, module, handle } = loaded;
-  const prefix = getRoundPrefix(safeguard);
-  const start = { label: handle ? `drag ${handle.type}` : 'watch', moves: system.start, text: round.prompt };
-  return [
-    `## ${prefix}${round.goal}`,
-    ...formatTries(system, module, start, listPlays(plays, prefix), (judge) => {
-      const result = getRoundResult(loaded, judge);
-      return { ...result, verdict: result.state };
-    }),
-  ];
-}
-
-/** @throws {SimulationError} If a recorded move is no longer possible. */
-export function formatSandbox(loaded: LoadedSandbox, plays: CasePlays): string[] {
-  const { sandbox, module } = loaded;
-  return [
-    `# ${SANDBOX_ID}: ${sandbox.rules}`,
-    ...formatTries(sandbox, module, toHealthyStart(sandbox.healthy), listPlays(plays), (judge) => {
-      const result = getSandboxResult(sandbox, judge);
-      return { ...result, verdict: formatBadge(result) };
-    }),
-    ...sandbox.switches.flatMap((safeguard) => {
-      const round = loadRound(loaded, safeguard);
-      return round ? formatRound(round, plays) : [];
-    }),
   ];
 }
 

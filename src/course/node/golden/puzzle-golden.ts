@@ -4,13 +4,12 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { dirname } from 'node:path';
 import { SimulationError } from '#/engine/sim';
 import { getBriefDigest } from '../../briefs/solve-brief';
-import { SANDBOX_ID } from '../../heading-id';
 import type { CasePlays } from '../../puzzles/audit-break';
 import { getPuzzleDigest } from '../../puzzles/compute-solution';
-import { loadModule, loadSandboxModule } from '../../puzzles/load-module';
+import { loadModule } from '../../puzzles/load-module';
 import type { LoadedPuzzle } from '../../puzzles/solution';
-import { readPuzzles, readSandbox } from '../read-puzzles';
-import { formatPuzzle, formatSandbox } from './format-puzzle';
+import { readPuzzles } from '../read-puzzles';
+import { formatPuzzle } from './format-puzzle';
 import { getGoldenPath } from './golden-path';
 
 const hasPlays = ({ kind }: LoadedPuzzle['puzzle']): boolean => kind === 'live' || kind === 'break';
@@ -44,9 +43,6 @@ export async function formatPuzzleGolden(root: string, lesson: string): Promise<
       );
     }
   }
-  const sandbox = await readSandbox(root, lesson);
-  if (sandbox)
-    sections.push(`${formatSandbox(await loadSandboxModule(sandbox), plays[SANDBOX_ID] ?? {}).join('\n')}\n`);
   return sections.join('\n');
 }
 
@@ -58,7 +54,6 @@ export async function formatPuzzleGolden(root: string, lesson: string): Promise<
 export async function recordPuzzleGolden(root: string, lesson: string, newPlays: LessonPlays): Promise<void> {
   const oldPlays = readPlays(root, lesson);
   const ids = (await readPuzzles(root, lesson)).flatMap(({ puzzle }) => (hasPlays(puzzle) ? puzzle.id : []));
-  if (await readSandbox(root, lesson)) ids.push(SANDBOX_ID);
   const entries = ids.map((id) => [id, newPlays[id] ?? oldPlays[id]]);
   const path = getGoldenPath(root, lesson, 'plays.json');
   mkdirSync(dirname(path), { recursive: true });

@@ -153,7 +153,7 @@ function Work({ hash, assignment, progress }: WorkProps) {
         <Notice title="The coding exercises are retired">
           <p>
             {`Skip these exercises, because they won’t be graded: ${assignment.retiredExercises.join(', ')}.`}{' '}
-            If you have written code, you can <Link to="/exercises/">download it</Link>.
+            To get code that you have written, choose “Download work from removed features” at the bottom of this page.
           </p>
         </Notice>
       )}

@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 /** A learner who reads down each lesson, and presses every large button on the way, misses nothing. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { act } from 'react';
 import { expect, test } from 'vitest';
-import { SANDBOX_ID } from '#/course/heading-id';
+import { PLAYGROUND_ANCHOR } from '#/course/heading-id';
 import { readCourse } from '#/course/node/read-course';
 import { listPlacedIds } from '#/course/puzzles/placed-puzzles';
 import type { LessonData } from '#/course/schema/lesson';
@@ -12,7 +12,7 @@ import { click, findButton, getElement, setInputValue } from '#/web/ui/render.fi
 import { openSite } from './site.fixture';
 
 const PARTS =
-  '[data-part=article-puzzle], [id^=explanation-], [data-part=sandbox], [data-step], [data-part=quiz-result], [data-part=recap], [data-part=fold]';
+  '[data-part=article-puzzle], [id^=explanation-], [data-part=playground-box], [data-step], [data-part=quiz-result], [data-part=recap], [data-part=fold]';
 const LARGE_BUTTON = `.${buttonStyles.primary}`;
 const NEXT_CARD = 'a[rel=next]';
 /** Only catches a way that goes in circles. */
@@ -23,8 +23,8 @@ function readOn(place: Element): HTMLElement {
   const elements = [...document.querySelectorAll<HTMLElement>('main *')];
   const next = elements
     .slice(elements.indexOf(place as HTMLElement) + 1)
-    // A brief's large button only tests the design, and a round's plays its attack.
-    .filter((element) => !element.closest('[data-kind=brief], [data-kind=sandbox]'))
+    // A brief's large button only tests the design.
+    .filter((element) => !element.closest('[data-kind=brief]'))
     .find((element) => element.matches(`${PARTS}, ${LARGE_BUTTON}, ${NEXT_CARD}`));
   if (!next) throw new Error('The page ends without a way on.');
   return next;
@@ -70,6 +70,7 @@ test.each(slugs)(
   async (slug) => {
     const { quiz }: LessonData = await import(`../../../../lessons/${slug}/lesson.ts`);
     const [mainPath = ''] = readFileSync(`lessons/${slug}/lesson.mdx`, 'utf8').split('<Recap');
+    const playground = existsSync(`lessons/${slug}/playground.ts`) ? [PLAYGROUND_ANCHOR] : [];
     await openSite(`/learn/${slug}/`);
     const listTargets = (entry: string) =>
       [...document.querySelectorAll<HTMLAnchorElement>(`[data-part=outline] ${entry} > a`)].map(
@@ -78,13 +79,13 @@ test.each(slugs)(
     expect(listTargets('li')).not.toContain(undefined);
     expect(listTargets('[data-status=open]')).toEqual([
       ...listPlacedIds(mainPath).map((id) => `puzzle-${id}`),
-      SANDBOX_ID,
+      ...playground,
       'the-quiz',
     ]);
     expect(walkLesson()).toEqual([
       ...listPlacedIds(mainPath).flatMap((id) => [`puzzle-${id}`, `explanation-${id}`]),
       'recap',
-      SANDBOX_ID,
+      ...playground,
       ...quiz.map(({ id }) => id),
       'quiz-result',
     ]);

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { findCurrent } from '#/course/grading/successors';
 import { loadSearch } from '#/web/pages/course/search-lessons';
 import { matchRoute } from '#/web/router';
-import { MOVED_PATHS } from '#/web/router/route';
+import { PUZZLES_PATH } from '#/web/router/route';
 import { loadPage } from '../load-page';
 import { listPaths } from '../prerender';
 
@@ -24,7 +24,7 @@ async function describePage(path: string) {
 test('the search finds every page by its title', async () => {
   const search = await loadSearch();
   const pages = await Promise.all(
-    (await listPaths()).filter((path) => !UNLISTED.test(path) && !MOVED_PATHS.has(path)).map(describePage),
+    (await listPaths()).filter((path) => !UNLISTED.test(path) && path !== PUZZLES_PATH).map(describePage),
   );
   const missing = pages.filter(
     ({ path, title = '' }) => !search(title).matches.some((match) => match.path.split('#')[0] === `/${path}`),

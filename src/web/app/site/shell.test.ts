@@ -116,12 +116,12 @@ describe('progress', () => {
     vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => {});
     for (let i = 0; i < 2; i++) {
       clickButtons('Delete it all', 'Delete my progress');
-      expect(findButton('Download your code')).toBeUndefined();
+      expect(findButton('Download work from removed features')).toBeUndefined();
       chooseFile(file);
       await expect.poll(() => getElement('footer').textContent).toContain('Added from mine.json');
     }
-    clickButtons('Download your code');
-    expect(await (createUrl.mock.lastCall as [Blob])[0].text()).toContain('elect();');
+    clickButtons('Download work from removed features');
+    await expect.poll(() => (createUrl.mock.lastCall as [Blob] | undefined)?.[0].text()).toContain('elect();');
   });
 
   test('says that a file could not be read', async () => {

@@ -87,22 +87,6 @@ test.each([
   expect(readDots().at(-1)).toMatch(/, done$/);
 });
 
-test.each([
-  ['/play/', 'One pizza, $10'],
-  ['/play/finale/', 'Now 100 customers, and no attacker'],
-  ['/play/bank-finale/', 'Now there is a queue'],
-  ['/play/end/', 'Distributed systems in 30 minutes'],
-])('the game’s address %s opens “%s”', async (address, title) => {
-  await openSite(address);
-  expect(readTitle()).toBe(title);
-});
-
-test('the address of the game’s Raft ending opens its puzzle', async () => {
-  await openSite('/play/raft-finale/');
-  expect(getElement('[data-part=panel]').dataset.kind).toBe('break');
-  expect(readMain()).not.toContain('damaged');
-});
-
 test('looking at a lesson whose puzzle was won elsewhere doesn’t start it, but playing there does', async () => {
   await openSite('/play/pay-twice/');
   clickButtons('Wait', 'Deliver “charge', 'Deliver “charge');

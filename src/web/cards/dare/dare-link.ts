@@ -20,11 +20,6 @@ export function parseDareHash(hash: string) {
   return {
     briefId: fields.get('brief'),
     design: fields.get('design'),
-    cards: fields.get('cards'),
     attack: fields.get('attack')?.split(' '),
   };
 }
-
-/** Says why a link to a replaced brief doesn't open. The successor may reuse its card ids, with other meanings. */
-export const describeReplacedBrief = (successor: { readonly title: string }): string =>
-  `Its cards are no longer in the course. Build the design again in the puzzle “${successor.title}”.`;

@@ -2,7 +2,6 @@
 
 import { useEffect, useState } from 'react';
 import { DARES_TITLE } from '#/course/dares/dare';
-import { RetiredPage } from '#/web/pages/retired/RetiredPage';
 import { useHash } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
 import { Notice } from '#/web/ui';
@@ -18,12 +17,6 @@ export function SharedDarePage() {
     if (hash) void openDareLink(hash).then((link) => hash === location.hash && setSettled({ hash, link }));
   }, [hash]);
   const link = settled?.hash === hash ? settled.link : undefined;
-  if (typeof link === 'object' && 'isRetired' in link)
-    return (
-      <DareFrame>
-        <RetiredPage kind="design" lesson="correct" exercise="design" />
-      </DareFrame>
-    );
   return (
     <DareFrame>
       {typeof link === 'object' ? (

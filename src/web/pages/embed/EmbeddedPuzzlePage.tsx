@@ -26,11 +26,10 @@ function EmbeddedPuzzle({ loaded }: { loaded: LoadedPuzzle }) {
   );
 }
 
-/** @param id Takes the place of the fragment. */
-export function EmbeddedPuzzlePage({ id }: { id?: string }) {
+export function EmbeddedPuzzlePage() {
   const hash = useHash();
   const [loaded, setLoaded] = useState<LoadedPuzzle | 'loading' | 'missing' | 'failed'>('loading');
-  const listed = findCurrent(puzzles, id ?? hash.slice(1));
+  const listed = findCurrent(puzzles, hash.slice(1));
   const lesson = lessons.find(({ slug }) => slug === listed?.lesson);
   useEffect(() => {
     // The first render has no fragment yet.

@@ -10,7 +10,6 @@ import { Link, useHash } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { Notice, Status } from '#/web/ui';
 import styles from './Embed.module.css';
-import { RETIRED_PICTURES } from './retired-pictures';
 
 /** Resolves to null if there is no such picture. Ignores positions that its controls don't have. */
 async function loadPicture(hash: string): Promise<LoadedPicture | null> {
@@ -32,9 +31,6 @@ export function PicturePage() {
   useEffect(() => {
     // The first render has no fragment yet.
     if (hash !== location.hash) return;
-    const { slug, name } = parseEmbedHash(hash);
-    const puzzleId = RETIRED_PICTURES.get(`${slug}/${name}`);
-    if (puzzleId) return location.replace(`../embed/puzzle/#${puzzleId}`);
     let isCurrent = true;
     setLoaded('loading');
     loadPicture(hash).then(

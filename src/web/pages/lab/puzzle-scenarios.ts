@@ -10,19 +10,16 @@ import {
 } from '#/course/lab/puzzle-scenario';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 
-/** The names that a link may have. They include those of all retired puzzles, whose kind may have been another. */
+/** The names that a link may have. */
 export const puzzleScenarioNames = puzzles
-  .flatMap((puzzle) => (opensInLab(puzzle) ? listIds(puzzle) : (puzzle.replaces ?? [])))
+  .filter(opensInLab)
+  .flatMap(listIds)
   .map((id) => getLabScenarioName(id));
 
 const findListed = (name: string) =>
   findCurrent(puzzles.filter(opensInLab), parseLabScenarioName(name) ?? '');
 
 export const isPuzzleScenario = (name: string): boolean => findListed(name) !== undefined;
-
-/** Finds the puzzle that has replaced a scenario's. A link leads there if it has no scenario, as a brief hasn't. */
-export const findSuccessor = (name: string) =>
-  puzzles.find(({ replaces }) => replaces?.includes(parseLabScenarioName(name) ?? ''));
 
 /**
  * Resolves to undefined unless the name is that of a puzzle's scenario. A retired puzzle's leads to its successor's.

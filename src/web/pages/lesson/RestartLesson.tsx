@@ -2,7 +2,6 @@ import { useState } from 'react';
 import { flushSync } from 'react-dom';
 import { getGoalKey, getHarderGoal } from '#/course/puzzles/harder-goal';
 import { isPlaygroundKey } from '#/course/puzzles/playground-keys';
-import { getFreePlayKey, getRoundKey } from '#/course/puzzles/sandbox-keys';
 import type { HarderGoal } from '#/course/schema/puzzle';
 import { restartLesson } from '#/web/progress/progress';
 import { getProgressStore } from '#/web/progress/use-progress';
@@ -10,15 +9,13 @@ import { replaceSearch } from '#/web/router';
 import { Button, Dialog, ResetIcon } from '#/web/ui';
 import { type Lesson, useLesson } from './LessonContext';
 
-/** Lists the keys under which the plays of a lesson's puzzles, harder goals and playground or sandbox are saved. */
-function listPlayKeys({ slug, puzzles, sandbox: loaded }: Lesson): string[] {
+/** Lists the keys under which the plays of a lesson's puzzles, harder goals and playground are saved. */
+function listPlayKeys({ slug, puzzles }: Lesson): string[] {
   const listGoalKeys = (id: string, goal?: HarderGoal) => (goal ? [getGoalKey(id, goal)] : []);
   const savedKeys = Object.keys(getProgressStore().store.getState().progress.puzzles);
   return [
     ...puzzles.flatMap(({ puzzle }) => [puzzle.id, ...listGoalKeys(puzzle.id, getHarderGoal(puzzle))]),
     ...savedKeys.filter((key) => isPlaygroundKey(key, slug)),
-    ...(loaded?.sandbox.switches.map((safeguard) => getRoundKey(loaded.sandbox, safeguard)) ?? []),
-    ...(loaded ? [getFreePlayKey(loaded.sandbox)] : []),
   ];
 }
 
@@ -56,8 +53,7 @@ export function RestartLesson({ slug }: { slug: string }) {
         }
       >
         <p>
-          This clears your answers in this lesson, and puts its puzzles and its{' '}
-          {lesson.sandbox ? 'sandbox' : 'playground'} back at their start. Your wins and marks stay. Your
+          This clears your answers in this lesson, and puts its puzzles and goals back at their start. Your wins and marks stay. Your
           first quiz answers stay on record, and your review schedule and the other lessons don’t change.
         </p>
       </Dialog>

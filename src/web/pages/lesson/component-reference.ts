@@ -196,23 +196,16 @@ const docs: ComponentDocs = {
     props: {},
     example: '<Quiz />',
   },
-  Sandbox: {
-    description:
-      'The lesson’s `sandbox.ts`, just before the Quiz, under a heading that invites an attack. It has a round for each safeguard, and then free play. Introduce it in one to three sentences that are true of those rounds: each begins with its safeguard off, so don’t say that the fixes are installed. Print shows the first round’s goal and start.',
-    reads: [],
-    props: {},
-    example: '<Sandbox />',
-  },
   Playground: {
     description:
-      'The lesson’s [`playground.ts`](../src/course/playground/README.md), in place of a Sandbox: a lesson has exactly one of the two. It stands just before the Quiz, under a heading that invites play. Introduce it in two or three sentences that say what keeps running, what the rows compare, and what the learner can change. Give no goal away.',
+      'The lesson’s [`playground.ts`](../src/course/playground/README.md), if it has one. It stands just before the Quiz, under a heading that invites play. Introduce it in two or three sentences that say what keeps running, what the rows compare, and what the learner can change. Give no goal away.',
     reads: [],
     props: {},
     example: '<Playground />',
   },
   Recap: {
     description:
-      'Ends the article, before the Playground or the Sandbox: the bug beside its fix, and then the `takeaways` of the front matter. Every lesson needs one. Later sections link to its code as `#the-bug-and-its-fix`, and don’t repeat it.',
+      'Ends the article, before any Playground: the bug beside its fix, and then the `takeaways` of the front matter. Every lesson needs one. Later sections link to its code as `#the-bug-and-its-fix`, and don’t repeat it.',
     reads: [],
     props: {
       children: 'At most two sentences that say where to look for the bug. Then a bug Snippet and its fix.',
@@ -239,7 +232,7 @@ export function formatComponentReference(components: readonly ComponentDoc[] = c
   const preamble = [
     '# Lesson components',
     'Generated from `src/web/pages/lesson/component-reference.ts`. A test fails if this file is out of date; regenerate it with `npx vitest run src/web/pages/lesson/component-reference -u`.',
-    'A `lesson.mdx` file consists of prose and these components, and has no imports. Headings, lists, tables, code and links are plain Markdown. A page starts with the Opening and its Explanation. Each further section is a SetUp, a Puzzle and its Explanation, or a heading and its text. The outline shows those titles and headings from the start, so they must not give a puzzle’s answer away. Then come the Recap, the Playground or the Sandbox, the Quiz and the optional reading. [Writing a lesson](README.md) has the steps.',
+    'A `lesson.mdx` file consists of prose and these components, and has no imports. Headings, lists, tables, code and links are plain Markdown. A page starts with the Opening and its Explanation. Each further section is a SetUp, a Puzzle and its Explanation, or a heading and its text. The outline shows those titles and headings from the start, so they must not give a puzzle’s answer away. Then come the Recap, any Playground, the Quiz and the optional reading. [Writing a lesson](README.md) has the steps.',
   ];
   const sections = components.map(({ name, description, reads, props, example }) =>
     [

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-/** Tests what a lesson's page keeps, shares and restarts of its harder goals and its sandbox. */
+/** Tests what a lesson's page keeps, shares and restarts of its harder goals. */
 
 import { act, type ReactNode } from 'react';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
@@ -12,7 +12,6 @@ import { SavedPuzzle } from '#/web/pages/puzzles/SavedPuzzle';
 import { getProgressStore, saveUngradedPlay } from '#/web/progress/use-progress';
 import { stubBrowser } from '#/web/ui/browser.fixture';
 import { clickButtons, type Rendered, readParts, render } from '#/web/ui/render.fixture';
-import { Sandbox } from './article/Sandbox';
 import { LessonProvider } from './LessonContext';
 import { prepareLesson } from './prepare-lesson';
 import { RestartLesson } from './RestartLesson';
@@ -22,7 +21,6 @@ const opening = lesson.puzzles[0] as LoadedPuzzle<LivePuzzle>;
 const openingGoal = opening.puzzle.harderGoal as HarderGoal;
 const openingFrame = <SavedPuzzle loaded={opening} isInArticle />;
 
-const FREE_PLAY = '?goal=free-play';
 
 let page: Rendered | undefined;
 
@@ -104,12 +102,6 @@ test('saving a harder goal’s first win keeps its verdict, and doesn’t play t
   expect(readVerdict()).toMatch(/You win/);
 });
 
-test('choosing free play keeps the opening’s goal and the fragment in the address', async () => {
-  await visit(<Sandbox />, `?goal=${openingGoal.id}#quiz`);
-  clickButtons('Free play');
-  expect(location.search + location.hash).toBe(`?goal=${openingGoal.id}&goal=free-play#quiz`);
-});
-
 test('an embed and a presentation have the goal that is on the screen', async () => {
   await visit(openingFrame, `?goal=${openingGoal.id}`);
   expect(await copy('Copy embed code')).toContain(`/?goal=${openingGoal.id}#${opening.puzzle.id}"`);
@@ -123,28 +115,4 @@ test('an embed and a presentation have the goal that is on the screen', async ()
   expect(readVerdict()).toContain('A solution');
   const { answer } = describeSolution(toLoadedGoal(opening, openingGoal));
   expect(readParts('step-caption').join().replaceAll('\u00a0', ' ')).toContain(answer);
-});
-
-test('a sandbox keeps the learner’s attack, until the lesson starts again', async () => {
-  await visit(<Sandbox />, FREE_PLAY);
-  const firstAttack = readParts('fault-bar');
-  clickButtons('Reset', 'Crash', 'Crash payment');
-  const attack = readParts('fault-bar');
-  expect(attack).not.toEqual(firstAttack);
-  await visit(<Sandbox />, '/');
-  expect(readParts('fault-bar')).toEqual(attack);
-  clickButtons('Start this lesson again', 'Start again');
-  await visit(<Sandbox />, FREE_PLAY);
-  expect(readParts('fault-bar')).toEqual(firstAttack);
-});
-
-test('a sandbox that was only reset reopens without faults, until the lesson starts again', async () => {
-  await visit(<Sandbox />, FREE_PLAY);
-  clickButtons('Reset');
-  await visit(<Sandbox />);
-  expect(readParts('fault-bar')).toEqual([]);
-  expect(readParts('feedback').join()).not.toContain('doesn’t fit');
-  clickButtons('Start this lesson again', 'Start again');
-  await visit(<Sandbox />, FREE_PLAY);
-  expect(readParts('fault-bar')).not.toEqual([]);
 });

@@ -1,6 +1,6 @@
 import type { LessonData } from '#/course/schema/lesson';
 import { loadProtocol } from '#/protocols/load-protocol';
-import { loadPuzzles, loadSandbox } from '#/web/pages/puzzles/load-puzzles';
+import { loadPuzzles } from '#/web/pages/puzzles/load-puzzles';
 import { loadPlaygroundViews } from './article/load-playground-views';
 import type { PreparedLesson } from './LessonContext';
 
@@ -9,12 +9,11 @@ import type { PreparedLesson } from './LessonContext';
  * @throws If a download fails, or a puzzle in the article has no recorded solution.
  */
 export async function prepareLesson(data: LessonData): Promise<PreparedLesson> {
-  const [module, puzzles, sandbox] = await Promise.all([
+  const [module, puzzles] = await Promise.all([
     loadProtocol(data.scenario.protocol),
     // A lesson's scenario has its slug as its name.
     loadPuzzles(data.scenario.name),
-    loadSandbox(data.scenario.name),
   ]);
   const playground = import.meta.env.SSR ? await loadPlaygroundViews(data.scenario.name) : null;
-  return { data, module, playground, puzzles, sandbox };
+  return { data, module, playground, puzzles };
 }

@@ -1,7 +1,6 @@
 import { puzzleLoaders } from 'virtual:lesson-puzzle-loaders';
-import { SANDBOX_ID } from '#/course/heading-id';
-import { loadModule, loadSandboxModule } from '#/course/puzzles/load-module';
-import type { LoadedSandbox } from '#/course/puzzles/sandbox';
+import { PLAYGROUND_ANCHOR } from '#/course/heading-id';
+import { loadModule } from '#/course/puzzles/load-module';
 import type { ListedPuzzle, LoadedPuzzle } from '#/course/puzzles/solution';
 
 function importChunk(lesson: string) {
@@ -16,14 +15,14 @@ function importChunk(lesson: string) {
  * @throws If the chunk can't be fetched, or a puzzle has no recorded solution.
  */
 async function loadChunk(lesson: string): Promise<LoadedPuzzle[]> {
-  const { puzzles, solutions, definitions, sandbox } = await importChunk(lesson);
-  const ending = { name: sandbox ? 'sandbox' : 'playground', path: `/learn/${lesson}/#${SANDBOX_ID}` };
+  const { puzzles, solutions, definitions, hasPlayground } = await importChunk(lesson);
+  const playgroundPath = hasPlayground ? `/learn/${lesson}/#${PLAYGROUND_ANCHOR}` : undefined;
   return Promise.all(
     puzzles.map(async (puzzle) => {
       const solution = solutions[puzzle.id];
       if (!solution)
         throw new Error(`${puzzle.id} has no solution. Run: npm run lab -- puzzles ${lesson} --record`);
-      return { ...(await loadModule(puzzle, solution)), definitions, ending };
+      return { ...(await loadModule(puzzle, solution)), definitions, playgroundPath };
     }),
   );
 }
@@ -41,9 +40,3 @@ export const loadPuzzle = async ({
   id,
 }: Pick<ListedPuzzle, 'lesson' | 'id'>): Promise<LoadedPuzzle | undefined> =>
   (await loadChunk(lesson)).find(({ puzzle }) => puzzle.id === id);
-
-/** Loads a lesson's sandbox, or null if it has a playground. Throws if the chunk of its puzzles can't be fetched. */
-export async function loadSandbox(lesson: string): Promise<LoadedSandbox | null> {
-  const { sandbox } = await importChunk(lesson);
-  return sandbox && loadSandboxModule(sandbox);
-}

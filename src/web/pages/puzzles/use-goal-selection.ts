@@ -1,11 +1,10 @@
-/** Keeps the harder goal or round that a frame shows in the page's address, so that Back, a reload and a link return to it. */
+/** Keeps the harder goal that a frame shows in the page's address, so that Back, a reload and a link return to it. */
 
 import { useEffect, useRef } from 'react';
 import type { GoalSelection } from '#/web/puzzle/puzzle-panel-props';
 import { replaceSearch, useSearch } from '#/web/router';
 import { useToast } from '#/web/ui';
 
-/** A lesson's address may have it twice: for its opening, and for its sandbox. */
 const PARAMETER = 'goal';
 
 /** Returns the query that opens a goal, with its `?`, or '' without a goal. */

@@ -1,5 +1,5 @@
 import { lessons } from 'virtual:lessons';
-import { SANDBOX_ID } from '#/course/heading-id';
+import { PLAYGROUND_ANCHOR } from '#/course/heading-id';
 import type { PlaygroundAddresses } from '#/web/playground/Toolbar';
 import { useSiteUrl } from './use-site-url';
 
@@ -8,7 +8,7 @@ export function usePlaygroundAddresses(slug: string): PlaygroundAddresses {
   const getUrl = useSiteUrl();
   return {
     title: `Playground: ${lessons.find((lesson) => lesson.slug === slug)?.term}`,
-    getLinkUrl: (query) => getUrl(`/learn/${slug}/${query}#${SANDBOX_ID}`),
+    getLinkUrl: (query) => getUrl(`/learn/${slug}/${query}#${PLAYGROUND_ANCHOR}`),
     getEmbedUrl: (query) => getUrl(`/embed/playground/${query}#${slug}`),
   };
 }

@@ -58,16 +58,16 @@ export function usePuzzleTools(loaded: LoadedPuzzle, { isEmbedded, hasSlimTimeli
     },
     { id: 'present', label: 'Present', onSelect: () => void present() },
   ];
-  const { ending } = loaded;
-  const endingItem = ending && {
-    id: 'ending',
-    label: `Go to the ${ending.name}`,
-    onSelect: () => open(ending.path),
+  const { playgroundPath } = loaded;
+  const playgroundItem = playgroundPath === undefined ? undefined : {
+    id: 'playground',
+    label: 'Go to the playground',
+    onSelect: () => open(playgroundPath),
   };
   return {
     goalSelection,
     menuItems,
-    endingItem,
+    playgroundItem,
     onOpenInLab: (setup: RunSetup) => void openInLab(setup),
     presentation,
   };

@@ -4,8 +4,6 @@ import { lessonLoaders } from 'virtual:lesson-loaders';
 import { finalBreaks, puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
 import { assert, expect, it } from 'vitest';
-import { outlineDesign } from '#/course/designs/design-outline';
-import { formatSavedDesigns } from '#/course/designs/format-saved-designs';
 import { parseCaseCode } from '#/course/drills/case-code';
 import { findDrill } from '#/course/drills/drills';
 import { findCurrent } from '#/course/grading/successors';
@@ -27,21 +25,18 @@ import { parseEmbedHash } from '#/web/pictures/picture-source';
 import { getName, listEarlierNames } from '#/web/progress';
 import { FakeBrowser } from '#/web/progress/fake-browser.fixture';
 import { parseProgress } from '#/web/progress/parse-progress';
-import { listSavedDesigns } from '#/web/progress/saved-code';
+import { formatRemovedWork } from '#/web/progress/format-removed-work';
 import { TOUR_PREFIX } from '#/web/progress/tour-keys';
 import { matchRoute } from '#/web/router';
 import { openDareLink } from '../dares/open-dare-link';
-import { RETIRED_PICTURES } from '../embed/retired-pictures';
 import { loadIncident } from '../incidents/load-incident';
 import { loadScenario } from '../lab/load-content';
-import { readDesignLink } from '../retired/read-design-link';
-import { readLinkedCode } from '../retired/read-linked-code';
 import { getPlace } from '../tour/tour-progress';
 import { listReleaseLinks, readReleaseFiles } from './releases.fixture';
 
 const progressFiles = readReleaseFiles('progress.json');
-/** The teaching tool tests its own links, and those to cards have their tests below. */
-const links = listReleaseLinks(/^(?!assignment|dare|design)/);
+/** The teaching tool tests its own links, and dares have their tests below. The other two pages are gone. */
+const links = listReleaseLinks(/^(?!assignment|dare|design|exercises)/);
 
 /** Checks that the Lab applies each step of a link that it keeps. Returns what it says about the run. */
 async function openInLab(hash: string): Promise<string> {
@@ -92,16 +87,8 @@ it.each(links)('opens $path of $release', async ({ path, search, hash }) => {
   if (route.page === 'tourScreen') return expect(pageIds).toContain(route.id);
   if (route.page === 'incident') return expect(await loadIncident(route.id)).toBeDefined();
   if (route.page === 'system') return expect(decodeSystem(hash.slice(LINK_PREFIX.length))).toBeDefined();
-  if (route.page === 'retired') return expect(readLinkedCode(hash)).toContain('node.on');
   throw new Error(`No test opens a link to the page “${route.page}”.`);
 });
-
-it.each([...RETIRED_PICTURES])(
-  'has a puzzle of the same lesson for the retired picture %s',
-  (picture, id) => {
-    expect(findCurrent(puzzles, id)?.lesson).toBe(parseEmbedHash(`#${picture}`).slug);
-  },
-);
 
 it('replays each linked or saved run exactly, or says what is left out', async () => {
   const runs = links.filter(({ hash }) => hash.startsWith('#s='));
@@ -138,19 +125,12 @@ it('replays each linked or saved run exactly, or says what is left out', async (
   `);
 });
 
-async function expectCardsToShow(hash: string): Promise<void> {
-  const link = await readDesignLink(hash);
-  if (!link || typeof link === 'string') throw new Error(link ?? 'The link has no cards.');
-  expect(outlineDesign(link.design)[0]?.entries).not.toEqual([]);
-}
-
 // The links without an attack are their release's solutions.
-it.each(listReleaseLinks(/^dare/))(
-  'keeps the verdict, or shows the cards, of $hash of $release',
+it.each(listReleaseLinks(/^dare/).filter(({ hash }) => !hash.includes('cards=')))(
+  'keeps the verdict of $hash of $release',
   async ({ hash }) => {
     const link = await openDareLink(hash);
     if (typeof link === 'string') throw new Error(link);
-    if ('isRetired' in link) return expectCardsToShow(hash);
     const { program } = link.loaded;
     const { attack } = parseDareHash(hash);
     if (attack) expect(new Referee(program).replay(attack)?.broken.length).toBeGreaterThan(0);
@@ -259,22 +239,30 @@ it.each(Object.entries(progressFiles))(
   },
 );
 
-it.each(listReleaseLinks(/^design/))('shows the cards in a link of $release', async ({ path, hash }) => {
-  expect(matchRoute(path)).toMatchObject({ page: 'retired', retired: { kind: 'design' } });
-  await expectCardsToShow(hash);
-});
+async function readRemovedWork(release: string): Promise<string> {
+  const browser = new FakeBrowser();
+  await (await browser.open()).importJson(progressFiles[release] ?? '');
+  return formatRemovedWork((await browser.open()).store.getState().progress);
+}
 
 it('offers every design of 3.2.1 after an import and a reload, also one that can’t be read', async () => {
-  const browser = new FakeBrowser();
-  await (await browser.open()).importJson(progressFiles['v3-2-1-designs'] ?? '');
-  const text = formatSavedDesigns(listSavedDesigns((await browser.open()).store.getState().progress));
-  expect(text.match(/^# .*/gm)).toEqual(['# A design that can’t be read', '# Payout', '# Checkout']);
+  expect((await readRemovedWork('v3-2-1-designs')).match(/^# .*/gm)).toEqual([
+    '# A design that can’t be read',
+    '# Design: Payout',
+    '# Design: Checkout',
+  ]);
 });
 
-it.each(['v1-2-0', 'v2-0-0'])('puts the saved designs of %s into words', (release) => {
-  const parsed = parseProgress(progressFiles[release] ?? '');
-  assert(parsed.ok);
-  const text = formatSavedDesigns(listSavedDesigns(parsed.progress));
-  expect(text).toContain('on the request');
-  expect(text).not.toContain('can’t be read');
+it.each(['v1-2-0', 'v2-0-0'])('offers the saved designs of %s as plain JSON', async (release) => {
+  const [, json = ''] = /^# Design: [^\n]*\n\n(\{$.*?^\})$/ms.exec(await readRemovedWork(release)) ?? [];
+  expect(JSON.parse(json).flows).not.toEqual([]);
+});
+
+it('offers every attack that a sandbox of 4.0.0 has saved, and no play of a puzzle', async () => {
+  const text = await readRemovedWork('v4-0-0-everything');
+  const plays = Object.entries<{ moves: string[] }>(JSON.parse(progressFiles['v4-0-0-everything'] ?? '').puzzles);
+  const attacks = plays.filter(([key, { moves }]) => /\/(round |free play)/.test(key) && moves.length > 0);
+  expect(attacks).not.toEqual([]);
+  for (const [key, { moves }] of attacks) expect(text).toContain(`${key}\n\nYour last moves: ${moves.join(', ')}`);
+  expect(text).not.toMatch(/: rob-the-bank$/m);
 });

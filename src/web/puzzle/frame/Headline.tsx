@@ -4,7 +4,7 @@ import { Fragment, type ReactNode } from 'react';
 import { attachUnits, CheckIcon, CloseIcon, cx } from '#/web/ui';
 import styles from './Headline.module.css';
 
-/** How the learner has done, whatever became of the system. A sandbox judges the system instead, which may be broken. */
+/** How the learner has done, whatever became of the system. The Lab judges the system instead, which may be broken. */
 export type VerdictTone = 'success' | 'failure' | 'broken' | 'neutral';
 
 export interface HeadlineProps {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readTry } from '#/course/puzzles/live';
 import { getLiveMoveId } from '#/course/puzzles/live-moves';
-import type { LiveSystem } from '#/course/schema/sandbox';
+import type { LiveSystem } from '#/course/schema/live-system';
 import { nodeId } from '#/engine/sim';
 import { ms } from '#/engine/units';
 import { loadProtocol } from '#/protocols/load-protocol';

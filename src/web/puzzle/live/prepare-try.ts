@@ -3,10 +3,10 @@
 import { getStartUs } from '#/course/puzzles/fault-spans';
 import type { Judge } from '#/course/puzzles/judge';
 import { findKeyMoment, type KeyMoment } from '#/course/puzzles/key-moment';
-import { judgeTry, setUpTry, type TryResult } from '#/course/puzzles/live';
+import { judgeTry, setUpTry, type LiveResult } from '#/course/puzzles/live';
 import type { LiveMove } from '#/course/puzzles/live-moves';
 import { findChartEnd } from '#/course/puzzles/timed-ending';
-import type { LiveSystem } from '#/course/schema/sandbox';
+import type { LiveSystem } from '#/course/schema/live-system';
 import type { ProtocolModule } from '#/engine/contracts';
 import type { RunSetup } from '#/engine/runs/record-run';
 import type { Entry, Micros } from '#/engine/sim';
@@ -22,9 +22,6 @@ const LEAD_IN_MS = 1_000;
 /** In playback time: how long a run keeps its speed after its last effect. */
 const TAIL_SECONDS = 1.5;
 
-interface PlayedResult extends TryResult {
-  readonly holdsAtKeyMoment: boolean;
-}
 
 export interface TryInput {
   readonly system: LiveSystem;
@@ -32,7 +29,7 @@ export interface TryInput {
   readonly moves: readonly LiveMove[];
   readonly cue: Cue;
   readonly isPreview: boolean;
-  readonly getResult?: ((judge: Judge) => PlayedResult) | undefined;
+  readonly getResult?: ((judge: Judge) => LiveResult) | undefined;
 }
 
 export interface PreparedTry {
@@ -42,7 +39,7 @@ export interface PreparedTry {
   readonly judge: Judge;
   /** True for a healthy system without moves, which has no result. */
   readonly isUntouched: boolean;
-  readonly result: PlayedResult | null;
+  readonly result: LiveResult | null;
   /** Null during a drag, which it would slow. */
   readonly keyMoment: KeyMoment | null;
   /** Where playback ends, or null for the end of the run. */
@@ -72,7 +69,7 @@ export function prepareTry({ system, module, moves, cue, isPreview, getResult }:
   const endUs = Math.min(stopUs ?? Infinity, player.endUs);
   const moment = isPreview ? null : findKeyMoment(result?.source?.keyMoment, setup, judge);
   const keyMoment = moment && moment.atUs < endUs ? moment : null;
-  if (keyMoment && result?.holdsAtKeyMoment)
+  if (keyMoment && result?.isWon)
     player.holdOnceAt(
       keyMoment.atUs,
       Math.max(MIN_HOLD_MS, READING_MS_PER_CHARACTER * keyMoment.text.length),

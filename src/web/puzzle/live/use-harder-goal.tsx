@@ -20,7 +20,7 @@ export interface GoalNavigation {
  * read the new goal. A goal that the page changes leaves the focus alone.
  * @returns Put `ref` around the frame, which each goal mounts again.
  */
-export function useGoalFocus(goalId: string | undefined, select: GoalSelection['select']) {
+function useGoalFocus(goalId: string | undefined, select: GoalSelection['select']) {
   const hasChosen = useRef(false);
   const ref = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each goal mounts a new frame.

@@ -2,18 +2,15 @@
 
 import { cross, range } from 'd3-array';
 import { startBreak } from '#/course/puzzles/break';
-import { loadSandboxes } from '#/course/puzzles/course-puzzles.fixture';
 import { getTrialVariant, isAttack, listDefences, startAttack } from '#/course/puzzles/defend';
 import { findFirstKeyMoment, findKeyMoment, type KeyMoment } from '#/course/puzzles/key-moment';
 import { getLiveResult, judgeTry } from '#/course/puzzles/live';
 import { getBreakOutcome, getTrialOutcome, judgeDay, type PuzzleOutcome } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
-import { getSandboxResult, type LoadedSandbox } from '#/course/puzzles/sandbox';
 import { getTrialResults, type LoadedPuzzle } from '#/course/puzzles/solution';
 import {
   listPuzzleRuns,
   listPuzzleSystems,
-  listSandboxRuns,
   listSolutionRuns,
   loadArticlePuzzles,
   type NamedRun,
@@ -211,15 +208,6 @@ function* listPuzzleFrames(loaded: LoadedPuzzle<SimulatedPuzzle>): Generator<Fra
   }
 }
 
-function* listSandboxFrames(loaded: LoadedSandbox): Generator<Frame> {
-  const { sandbox, module } = loaded;
-  for (const setup of listSandboxRuns(loaded, getSampleSizes(module).tries))
-    yield* listRunFrames(setup.name, setup, module, (run) => {
-      const judge = judgeTry(sandbox, module, setup.moves ?? [], { setup, run });
-      return { keyMoment: findKeyMoment(getSandboxResult(sandbox, judge).source?.keyMoment, setup, judge) };
-    });
-}
-
 const shrink = ({ at, size }: Box): Box => ({ at, size: move(size, [-TOLERANCE, -TOLERANCE]) });
 
 /** A flag is nearest to its own node, and clearly so unless it is pinned to that or stands at one of its texts. */
@@ -278,7 +266,7 @@ function findFrameOverlaps({ screen, model, boxes, piles, reaction, still }: Fra
 
 /**
  * Checks the puzzles of a lesson's article: each Live puzzle's solution, also with two more faults, and a sample of its tries, a Defend's trials, a
- * Break's solution with each single wrong move, and a sample of the sandbox's tries. The dots of a stream and crowds of messages aren't checked.
+ * Break's solution with each single wrong move. The dots of a stream and crowds of messages aren't checked.
  * @param limit Stops after this many different overlaps.
  * @returns Each overlap once, with the first frame that has it.
  */
@@ -286,7 +274,6 @@ export async function findOverlaps(slug: string, limit: number): Promise<string[
   const overlaps = new Map<string, string>();
   const stages = [
     ...(await loadArticlePuzzles(slug)).map(listPuzzleFrames),
-    ...(await loadSandboxes([slug])).map(listSandboxFrames),
   ];
   for (const frames of stages)
     for (const frame of frames) {

@@ -38,7 +38,7 @@ export function PlaygroundStill({ playground }: { playground: Playground }) {
       <div className={styles.stage}>
         <StillDrawing player={new RunSource(system, run, run.getMoment(), false)} />
       </div>
-      <ul className={styles.rounds} data-part="playground-numbers">
+      <ul className={styles.rows} data-part="playground-numbers">
         {session.runs.map((other, index) => {
           const numbers = meters.map((meter) => `${meter.label}: ${readMeter(meter, system, other).text}`);
           return (

@@ -11,10 +11,6 @@ import { estimateMinutesLeft, type OutlineEntry, useEntryStatuses } from './outl
 import { useReadingPosition } from './use-reading-position';
 
 const LIST_ID = 'lesson-outline';
-const PREFIXES: Partial<Record<OutlineEntry['kind'], string>> = {
-  playground: 'Playground: ',
-  sandbox: 'Sandbox: ',
-};
 
 /** Centres an entry in a list that is too long for the window. `scrollIntoView` would move the page too. */
 function centreEntry(list: HTMLElement | null, index: number): void {
@@ -88,7 +84,7 @@ export function Outline({ entries, minutes }: OutlineProps) {
               >
                 <span className={styles.mark}>{status === 'done' && <CheckIcon size={12} />}</span>
                 <span>
-                  {PREFIXES[entry.kind]}
+                  {entry.kind === 'playground' && 'Playground: '}
                   {entry.title}
                 </span>
                 {status !== 'text' && (

@@ -7,7 +7,7 @@ import {
   getHeadingId,
   getPuzzleAnchor,
   QUIZ_ANCHOR,
-  SANDBOX_ID,
+  PLAYGROUND_ANCHOR,
   TAKEAWAYS_HEADING,
 } from '#/course/heading-id';
 import { attachUnits } from '#/web/ui';
@@ -15,7 +15,6 @@ import { Explanation } from '../article/Explanation';
 import { Playground } from '../article/Playground';
 import { Opening, Puzzle } from '../article/Puzzle';
 import { Recap } from '../article/Recap';
-import { Sandbox } from '../article/Sandbox';
 import { SetUp } from '../article/SetUp';
 import { Pitfalls } from '../components/prose';
 import { isElementOf } from '../is-element-of';
@@ -45,7 +44,7 @@ export function listEntries(nodes: readonly ReactNode[], lessonTitle: string): O
     const conclusion = findConclusion(nodes, id);
     entries.push({ kind: 'puzzle', id, anchor: getPuzzleAnchor(id), title: takeTitle(), conclusion });
   }
-  function addTask(kind: 'playground' | 'sandbox' | 'quiz', anchor: string): void {
+  function addTask(kind: 'playground' | 'quiz', anchor: string): void {
     entries.push({ kind, anchor, title: takeTitle() });
   }
   for (const node of nodes) {
@@ -57,8 +56,7 @@ export function listEntries(nodes: readonly ReactNode[], lessonTitle: string): O
       entries.push(createTextEntry(BUG_AND_FIX_HEADING), createTextEntry(TAKEAWAYS_HEADING));
     else if (isElementOf(node, Opening)) addPuzzle(node.props.puzzle);
     else if (isElementOf(node, Puzzle)) addPuzzle(node.props.id);
-    else if (isElementOf(node, Playground)) addTask('playground', SANDBOX_ID);
-    else if (isElementOf(node, Sandbox)) addTask('sandbox', SANDBOX_ID);
+    else if (isElementOf(node, Playground)) addTask('playground', PLAYGROUND_ANCHOR);
     else if (isElementOf(node, Quiz)) addTask('quiz', QUIZ_ANCHOR);
   }
   return entries;

@@ -3,7 +3,6 @@
 import type { ReactNode } from 'react';
 import { MINUTES_PER_QUESTION } from '#/course/list-questions';
 import { hasWonPlayground } from '#/course/puzzles/playground-keys';
-import { hasWonSandbox } from '#/course/puzzles/sandbox-keys';
 import { getPuzzleProgress } from '#/web/progress/progress';
 import { useAllProgress, useLessonProgress } from '#/web/progress/use-progress';
 import { useLesson } from '../LessonContext';
@@ -21,7 +20,7 @@ export interface OutlineLink {
 export type OutlineEntry = OutlineLink &
   (
     | { readonly kind: 'puzzle'; readonly id: string; readonly conclusion: OutlineLink | undefined }
-    | { readonly kind: 'text' | 'playground' | 'sandbox' | 'quiz' }
+    | { readonly kind: 'text' | 'playground' | 'quiz' }
   );
 
 /** A section that is only read has nothing to tick. */
@@ -49,8 +48,6 @@ export function useEntryStatuses(entries: readonly OutlineEntry[]): EntryStatus[
             Object.keys(progress?.puzzles ?? {}).filter(isWon),
           ),
         );
-      case 'sandbox':
-        return toStatus(lesson.sandbox !== null && hasWonSandbox(lesson.sandbox.sandbox, isWon));
       case 'quiz':
         return toStatus(!left.some(({ kind }) => kind === 'question'));
     }
