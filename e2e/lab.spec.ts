@@ -37,7 +37,7 @@ test('opens a system from the start page, resizes it and keeps its requests on B
   await expect(resultLine(lab)).toHaveText(/^Alice read green\./);
   await axe('the request form', 'form');
 
-  await page.getByRole('main').getByRole('link', { name: 'Playground', exact: true }).click();
+  await page.getByRole('main').getByRole('link', { name: 'Lab', exact: true }).click();
   await page.getByText(/^All scenarios/).click();
   await expect(page.getByRole('link', { name: 'Raft with 7 servers', exact: true })).toBeVisible();
   await page.goBack();

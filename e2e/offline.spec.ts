@@ -32,7 +32,7 @@ test('a new user completes the first lesson offline after one visit', { tag: '@f
   await expectProgressRestored(page);
   const { link, snapshot } = await copyRunLink(page, input, readClipboard);
   await expectLinkOpens(page, link, snapshot);
-  await page.getByRole('main').getByRole('link', { name: 'Playground', exact: true }).click();
+  await page.getByRole('main').getByRole('link', { name: 'Lab', exact: true }).click();
   await page.getByRole('link', { name: 'Paxos cluster' }).click();
   await expect(labFrame(page)).toContainText('3 acceptors');
   monitor.allow(/teach\/ \(/, 'the teachers’ page tries the network before the cache');

@@ -97,7 +97,7 @@ test.describe('without popover, on a phone', () => {
     await expect(getMainNav(page)).toBeHidden();
     await button(page, 'Menu').click();
     await getMainNav(page).getByRole('link', { name: 'Playground' }).click();
-    await expect(page).toHaveURL(/\/lab\/$/);
+    await expect(page).toHaveURL(/\/playground\/$/);
   });
 
   test.describe('and without scripts', () => {
@@ -113,7 +113,7 @@ test.describe('without popover, on a phone', () => {
       await expect(getMainNav(page)).toBeHidden();
       await toggle.click();
       await getMainNav(page).getByRole('link', { name: 'Playground' }).click();
-      await expect(page).toHaveURL(/\/lab\/$/);
+      await expect(page).toHaveURL(/\/playground\/$/);
     });
   });
 });

@@ -193,7 +193,7 @@ test.describe('navigation', () => {
     await expect(mainNav).toBeHidden();
     await page.getByRole('button', { name: 'Menu', exact: true }).click();
     await mainNav.getByRole('link', { name: 'Playground' }).click();
-    await expect(page).toHaveURL(/\/lab\/$/);
+    await expect(page).toHaveURL(/\/playground\/$/);
     await expect(page.locator('#menu:popover-open')).toHaveCount(0);
     // Without a lesson's outline button, the links fit.
     await expect(mainNav).toBeVisible();
@@ -296,8 +296,8 @@ test.describe('offline', () => {
   test('client-side navigation works after the first visit', async ({ browser }) => {
     const { server, page, cleanUp } = await startIsolatedSite(browser);
     await server.close();
-    await page.getByRole('link', { name: 'Playground', exact: true }).click();
-    await expect(page).toHaveTitle('Playground · Faultline');
+    await page.getByRole('link', { name: 'Practice', exact: true }).click();
+    await expect(page).toHaveTitle('Practice · Faultline');
     await cleanUp();
   });
 });

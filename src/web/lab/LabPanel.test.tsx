@@ -61,7 +61,7 @@ test('tells the ending once the run has been there, and until it is changed', ()
   expect(readBand()).toMatch(/^No result yet/);
   clickButtons('Play');
   playFor(30_000);
-  expect(readBand()).toMatch(/^(Not broken|Broken)/);
+  expect(readBand()).toMatch(/^(Not broken|Degraded|Broken)/);
 });
 
 test('sends a request at the playhead, stays paused, and says that the summary no longer holds', () => {

@@ -86,9 +86,10 @@ function describeMoment(run: LiveRun): ReactNode {
 }
 
 /** The band shows the verdict. The headline is only announced, in place of the list. */
-function getVerdict({ status, text }: Result): ResultLine {
+function getVerdict({ status, text, uncoveredShortfall }: Result): ResultLine {
   if (status === 'violated') return { verdict: 'Broken', tone: 'broken', headline: text };
-  if (status === 'degraded') return { verdict: 'Not broken', headline: `Failed: ${text}` };
+  const failure = status === 'degraded' ? text : uncoveredShortfall;
+  if (failure) return { verdict: 'Degraded', headline: `Failed: ${failure}` };
   return { verdict: status === 'untested' ? 'Not checked' : 'Not broken', headline: '' };
 }
 

@@ -38,11 +38,8 @@ function KnobField({ run, system, knob }: SettingsProps & { knob: Knob }) {
   const { kind, label, help, only } = knob;
   const { value, preview, commit, cancel } = bindSetting(run, knob);
   const condition = system.knobs.find(({ id }) => id === only?.knob);
-  const common = {
-    label,
-    hint: help,
-    disabled: condition !== undefined && bindSetting(run, condition).value !== only?.is,
-  };
+  if (condition && bindSetting(run, condition).value !== only?.is) return null;
+  const common = { label, hint: help };
   if (kind === 'switch') return <Switch {...common} checked={value === true} onChange={commit} />;
   if (Array.isArray(kind))
     return <Select {...common} value={String(value)} options={kind} onChange={commit} />;

@@ -24,8 +24,8 @@ test.each(paths)('/%s opens without an error or a warning', async (path) => {
 test('a link shows its page with its title and the focus, and Back returns', async () => {
   await openSite('/about/');
   clickButtons('Playground');
-  await expect.poll(readTitle).toBe('Playground');
-  expect([location.pathname, document.title]).toEqual(['/lab/', 'Playground · Faultline']);
+  await expect.poll(readTitle).toMatch(/^Playground: /);
+  expect([location.pathname, document.title]).toEqual(['/playground/', 'Playground · Faultline']);
   expect(document.activeElement).toBe(getElement('main h1'));
   expect(getElement('header [aria-current=page]').textContent).toBe('Playground');
   history.back();

@@ -38,7 +38,9 @@ const count = (selector: string) => page.container.querySelectorAll(selector).le
 test.each(systems)('opens $scenario with a result, a timeline and every tab', async ({ scenario }) => {
   const { chart } = await open(scenario);
   clickButtons('Skip');
-  expect(page.get('[data-part=headline]').textContent).toMatch(/^(Broken|Not broken)$/);
+  expect(page.get('[data-part=headline]').textContent).toMatch(
+    page.get('[data-part=promises]').textContent?.includes('Failed: ') ? /^(Broken|Degraded)$/ : /^Not broken$/,
+  );
   expect(count('[data-part=promises] > :not([data-state=open])')).toBeGreaterThan(0);
   if (chart)
     expect(page.get('[data-part=run-chart] svg').getAttribute('aria-label')).toMatch(

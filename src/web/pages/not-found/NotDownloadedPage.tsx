@@ -10,7 +10,7 @@ export function NotDownloadedPage() {
       <PageTitle>This lesson isn’t downloaded yet</PageTitle>
       <p className="text">
         The server can’t be reached. Check your connection, then try again. The{' '}
-        <Link to="/lab/">Playground</Link> and the lessons that you have opened before work offline.
+        <Link to="/lab/">Lab</Link> and the lessons that you have opened before work offline.
       </p>
       <p className="text">
         <Button variant="primary" onClick={() => location.reload()}>

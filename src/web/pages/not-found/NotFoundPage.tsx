@@ -13,7 +13,7 @@ export function NotFoundPage() {
       <PageTitle>There is no page at this address</PageTitle>
       <p className="text">
         The link may be old, or one letter off. Every lesson is on the <Link to="/course/">course page</Link>,
-        and every scenario in the <Link to="/lab/">Playground</Link>.
+        and every scenario in the <Link to="/lab/">Lab</Link>.
       </p>
       <p className="text">
         <SearchButton name={name} />

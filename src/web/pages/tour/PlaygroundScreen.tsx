@@ -3,7 +3,7 @@
 import { type ReactNode, useMemo } from 'react';
 import type { Playground } from '#/course/playground/playground';
 import { getGoalKey } from '#/course/puzzles/playground-keys';
-import { usePlaygroundAddresses } from '#/web/pages/puzzles/use-playground-addresses';
+import { usePlaygroundAddresses } from '#/web/pages/playground/use-playground-addresses';
 import { PlaygroundPanel } from '#/web/playground/PlaygroundPanel';
 import { useAllProgress } from '#/web/progress/use-progress';
 import { ActiveRegion } from '#/web/puzzle/frame/ActiveRegion';

@@ -80,7 +80,7 @@ async function loadScreen(stop: Stop, screen: Screen, next: ReactNode): Promise<
     case 'playground': {
       const [{ PlaygroundScreen }, playground] = await Promise.all([
         import('./PlaygroundScreen'),
-        import('#/web/pages/lesson/load-playground').then(({ loadPlayground }) =>
+        import('#/web/pages/playground/load-playground').then(({ loadPlayground }) =>
           loadPlayground(stop.lesson),
         ),
       ]);

@@ -1,7 +1,7 @@
 /** Loads a lesson's playground with the components that show it. Resolves to null if the lesson has none. */
 export async function loadPlaygroundViews(slug: string) {
   const [playground, { PlaygroundFrame, PlaygroundStill }] = await Promise.all([
-    import('../load-playground').then(({ loadPlayground }) => loadPlayground(slug)),
+    import('#/web/pages/playground/load-playground').then(({ loadPlayground }) => loadPlayground(slug)),
     import('./LoadedPlayground'),
   ]);
   return playground && { playground, PlaygroundFrame, PlaygroundStill };

@@ -8,3 +8,5 @@ const loaders = import.meta.glob<Playground>('/lessons/*/playground.ts', { impor
  */
 export const loadPlayground = async (slug: string): Promise<Playground | null> =>
   (await loaders[`/lessons/${slug}/playground.ts`]?.()) ?? null;
+
+export const hasPlayground = (slug: string): boolean => `/lessons/${slug}/playground.ts` in loaders;

@@ -1,0 +1,74 @@
+/** Every lesson's playground, one at a time, with all its controls. The fragment is the lesson's slug. */
+
+import { lessons } from 'virtual:lessons';
+import { useEffect, useRef, useState } from 'react';
+import { cacheLesson } from '#/web/pages/lesson/lesson-download';
+import { useAllProgress } from '#/web/progress/use-progress';
+import { Link, useHash } from '#/web/router';
+import { PageTitle } from '#/web/router/PageTitle';
+import { Button, Notice, Status } from '#/web/ui';
+import { hasPlayground } from './load-playground';
+import styles from './PlaygroundPage.module.css';
+import { SavedPlayground } from './SavedPlayground';
+import { SystemPicker } from './SystemPicker';
+import { useLinkedPlayground } from './use-linked-playground';
+
+const DEFAULT_SLUG = 'cap';
+
+/** Returns null until the fragment is known. Other fragments, such as the skip link's, keep the system. */
+function useChosenSlug(): string | null {
+  const hash = useHash();
+  const [slug, setSlug] = useState<string | null>(null);
+  useEffect(() => {
+    if (hash !== location.hash) return;
+    const linked = hash.slice(1) || DEFAULT_SLUG;
+    setSlug((current) => (hasPlayground(linked) ? linked : (current ?? DEFAULT_SLUG)));
+  }, [hash]);
+  return slug;
+}
+
+export function PlaygroundPage() {
+  const chosen = useChosenSlug();
+  const slug = chosen ?? DEFAULT_SLUG;
+  const loaded = useLinkedPlayground(chosen);
+  const progress = useAllProgress();
+  const pickerRef = useRef<HTMLElement>(null);
+  const term = lessons.find((lesson) => lesson.slug === slug)?.term;
+  useEffect(() => {
+    if (chosen === null) return;
+    cacheLesson(chosen);
+    // The router neither scrolls nor moves the focus when only the fragment changes.
+    if (!pickerRef.current?.contains(document.activeElement)) return;
+    scrollTo(0, 0);
+    document.querySelector<HTMLElement>('main h1')?.focus({ preventScroll: true });
+  }, [chosen]);
+
+  return (
+    <div className={styles.page}>
+      <div className={styles.heading}>
+        <PageTitle className={styles.title}>
+          <span className="visually-hidden">Playground: </span>
+          {term}
+        </PageTitle>
+        <Button variant="quiet" className={styles.toPicker} onClick={() => pickerRef.current?.focus()}>
+          Other systems
+        </Button>
+        <Link to={`/learn/${slug}/`} className={styles.toLesson}>
+          Lesson
+        </Link>
+      </div>
+      <div className={styles.frame} data-announcer-scope="">
+        {typeof loaded === 'object' && progress && (
+          <SavedPlayground key={slug} slug={slug} playground={loaded} progress={progress} isStandalone />
+        )}
+        {loaded === 'loading' && <Status>Loading the playground…</Status>}
+        {loaded === 'failed' && (
+          <Notice tone="error">The playground didn’t load. Check your connection, and reload the page.</Notice>
+        )}
+      </div>
+      <nav ref={pickerRef} className={styles.picker} aria-label="Systems" tabIndex={-1}>
+        <SystemPicker currentSlug={slug} />
+      </nav>
+    </div>
+  );
+}
