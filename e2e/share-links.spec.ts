@@ -166,9 +166,7 @@ test.describe('a corrupt or malicious link', () => {
       await page.goto(`lab/${link}`);
       await waitForPage(page);
       await expect(page.getByText('That run cannot be shown')).toBeVisible();
-      await expect(
-        page.getByRole('main').getByRole('link', { name: 'Lab', exact: true }),
-      ).toBeVisible();
+      await expect(page.getByRole('main').getByRole('link', { name: 'Lab', exact: true })).toBeVisible();
       await expect(page).toHaveTitle(/^Playground/);
       expect(await readStorage()).toBe(before);
     });

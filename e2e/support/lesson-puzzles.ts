@@ -32,7 +32,6 @@ async function revealPanel(box: Locator): Promise<Locator> {
 /** Scrolls to the quiz, and returns the panel of its current step once that has loaded. */
 export const revealQuiz = (page: Page): Promise<Locator> => revealPanel(getByPart(page, 'quiz'));
 
-
 /** Scrolls to a puzzle of the article, and returns its frame once that has loaded. */
 export const revealPuzzle = (page: Page, id: string): Promise<Locator> =>
   revealPanel(page.locator(`#puzzle-${id}`));

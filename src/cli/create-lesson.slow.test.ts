@@ -55,14 +55,7 @@ it.each(['clocks', 'later'])(
     expect(exitCode).toBe(1);
     expect(verifyPictureGolden(root, slug, results).verdict).toBe('passed');
     expect(new Set(placeholders?.map((v) => v.id.split(':')[0]))).toEqual(
-      new Set([
-        'lesson.mdx',
-        'scenario.ts',
-        'lesson.ts',
-        'pictures.ts',
-        'puzzles.ts',
-        'timeline.ts',
-      ]),
+      new Set(['lesson.mdx', 'scenario.ts', 'lesson.ts', 'pictures.ts', 'puzzles.ts', 'timeline.ts']),
     );
     expect(others?.filter((v) => v.verdict !== 'passed')).toEqual([]);
     expect(others?.filter((v) => v.kind === 'picture')).toHaveLength(1);

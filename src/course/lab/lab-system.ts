@@ -13,8 +13,8 @@ import { getLinkedScenario } from '#/engine/share-links/open';
 import type { RunPayload } from '#/engine/share-links/payload';
 import { readTry } from '../puzzles/live';
 import { getLiveMoveId } from '../puzzles/live-moves';
-import type { Chart } from '../schema/puzzle';
 import type { ExtraMoves, LiveSystem } from '../schema/live-system';
+import type { Chart } from '../schema/puzzle';
 import { findCluster } from './cluster';
 import { readMoves } from './read-moves';
 

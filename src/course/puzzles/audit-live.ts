@@ -2,20 +2,15 @@
 
 import { range } from 'd3-array';
 import type { ProtocolModule } from '#/engine/contracts';
-import type { Case, HarderGoal, LivePuzzle } from '../schema/puzzle';
 import type { LiveSystem } from '../schema/live-system';
+import type { Case, HarderGoal, LivePuzzle } from '../schema/puzzle';
 import type { CasePlays } from './audit-break';
 import { validateCoverage } from './case-coverage';
 import { type GoalPuzzle, toGoalPuzzle } from './harder-goal';
 import type { Judge } from './judge';
 import { findKeyMoment } from './key-moment';
 import { listBlindTries, listDragPoints, listGoalTries } from './list-goal-tries';
-import {
-  listAuditedTries,
-  type Sweep,
-  type SweptTries,
-  type Try,
-} from './list-tries';
+import { listAuditedTries, type Sweep, type SweptTries, type Try } from './list-tries';
 import {
   findSlider,
   getLiveResult,

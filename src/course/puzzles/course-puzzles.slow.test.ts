@@ -93,15 +93,12 @@ describe.each(await loadCoursePuzzles())('puzzle $puzzle.id', ({ puzzle, module,
   });
 });
 
-test.each(readCourse('.').slugs)(
-  'the lanes of the Live puzzles of %s agree with the stage',
-  async (slug) => {
-    for (const { puzzle, module } of await loadCoursePuzzles([slug])) {
-      if (!module || puzzle.kind !== 'live') continue;
-      for (const moves of listAuditedTries(puzzle, module).all)
-        expect(findLaneErrors(slug, puzzle, judgeTry(puzzle, module, moves)), JSON.stringify(moves)).toEqual(
-          [],
-        );
-    }
-  },
-);
+test.each(readCourse('.').slugs)('the lanes of the Live puzzles of %s agree with the stage', async (slug) => {
+  for (const { puzzle, module } of await loadCoursePuzzles([slug])) {
+    if (!module || puzzle.kind !== 'live') continue;
+    for (const moves of listAuditedTries(puzzle, module).all)
+      expect(findLaneErrors(slug, puzzle, judgeTry(puzzle, module, moves)), JSON.stringify(moves)).toEqual(
+        [],
+      );
+  }
+});

@@ -3,8 +3,8 @@
 import { getLabels } from '#/engine/presentation/labels';
 import { readMessages } from '#/engine/presentation/read-trace';
 import { matchesPattern, type Pattern } from '#/engine/sim/trace/pattern';
-import type { ReasonCase } from '../schema/puzzle';
 import type { LiveSystem } from '../schema/live-system';
+import type { ReasonCase } from '../schema/puzzle';
 import { formatGap, getSpan, getStartUs } from './fault-spans';
 import type { Judge } from './judge';
 import { isLasting } from './live-moves';

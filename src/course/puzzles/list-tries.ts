@@ -8,8 +8,8 @@ import { runToEnd } from '#/engine/runs/finished-run';
 import { getFaultDefaults, listLinksToIsolate, MAX_DELAY_FACTOR } from '#/engine/scenario/faults';
 import type { Micros } from '#/engine/sim';
 import { draw, Purpose, scaleToRange } from '#/engine/sim/rng';
-import type { LivePuzzle } from '../schema/puzzle';
 import type { LiveSystem } from '../schema/live-system';
+import type { LivePuzzle } from '../schema/puzzle';
 import { canEnd, getSpan, getSpanFrom, getStartUs, hasFixedDuration, placeFaults } from './fault-spans';
 import { listMarkedTimes } from './lane-diagram';
 import { findSlider, judgeTry, parseTry, readTryDiagram, setUpTry } from './live';
@@ -216,11 +216,7 @@ export function listSpanTries(
 }
 
 /** Lists the solution, each gesture at each moment, and a sample of pairs, each also without one of its faults. */
-function listDefaultTries(
-  system: LiveSystem,
-  module: ProtocolModule,
-  solution: Try,
-): SweptTries {
+function listDefaultTries(system: LiveSystem, module: ProtocolModule, solution: Try): SweptTries {
   const gestures = listGestures(system, module);
   const laterMoments = (system.moments ?? []).slice(1).map(({ id }): Try => [{ type: 'moment', id }]);
   const singles = gestures.flatMap((moves) => [moves, ...laterMoments.map((at) => [...moves, ...at])]);

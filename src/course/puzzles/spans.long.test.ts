@@ -9,7 +9,6 @@ const puzzles = (await loadCoursePuzzles()).flatMap(({ puzzle, module, solution 
   module && puzzle.kind === 'live' ? { puzzle, module, solution } : [],
 );
 
-
 test.each(sample(puzzles, 3))('$puzzle.id explains each win and each plain repair', (loaded) => {
   expect(auditLive(loaded, 'all').problems).toEqual([]);
 });

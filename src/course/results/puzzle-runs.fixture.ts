@@ -12,8 +12,8 @@ import { parseTry, setUpTry } from '../puzzles/live';
 import { getLiveMoveId, type LiveMove } from '../puzzles/live-moves';
 import { mergeVariants } from '../puzzles/merge-variants';
 import { isSoundDefence, type LoadedPuzzle } from '../puzzles/solution';
-import type { LivePuzzle, SimulatedPuzzle } from '../schema/puzzle';
 import type { LiveSystem } from '../schema/live-system';
+import type { LivePuzzle, SimulatedPuzzle } from '../schema/puzzle';
 
 const MAX_SLIDER_FIXES = 3;
 

@@ -24,6 +24,7 @@ import { findSlider, judgeTry, parseTry } from '../puzzles/live';
 import type { Play } from '../puzzles/play';
 import { getTrialResults, isSoundDefence, type Solution } from '../puzzles/solution';
 import { getBreakStill, getLiveStill, listSolutionStills } from '../puzzles/solution-stills';
+import type { LiveSystem } from '../schema/live-system';
 import {
   type BreakPuzzle,
   type Case,
@@ -33,7 +34,6 @@ import {
   type SimulatedPuzzle,
   simulatedPuzzleSchema,
 } from '../schema/puzzle';
-import type { LiveSystem } from '../schema/live-system';
 import { stripTerms } from '../term-markup';
 import { type PlacedStill, verifyStill } from './stills';
 import { failed, failIfAny, failOnThrow, type VerificationResult } from './verification-result';

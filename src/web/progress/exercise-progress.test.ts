@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { type Draft, emptyExerciseProgress, mergeExercises } from './exercise-progress';
 import { deliverAllEvents, FakeBrowser } from './fake-browser.fixture';
+import { formatRemovedWork } from './format-removed-work';
 import { PROGRESS_KEY } from './progress';
 import type { ProgressStore } from './progress-store';
-import { formatRemovedWork } from './format-removed-work';
 import { hasRemovedWork } from './removed-work';
 
 const createDraft = (id: string, source: string, changes: Partial<Draft> = {}): Draft => ({
@@ -69,7 +69,9 @@ it('writes every draft into the code file, or only those of one exercise', async
   });
   const progress = getProgress(await browser.open());
   const text = formatRemovedWork(progress);
-  expect(text).toContain('# Code for raft: draft 2 of 2\n\nnewer\n\n# Code for raft: draft 1 of 2, passed\n\nolder\n');
+  expect(text).toContain(
+    '# Code for raft: draft 2 of 2\n\nnewer\n\n# Code for raft: draft 1 of 2, passed\n\nolder\n',
+  );
   expect(text).toContain('# Code for outbox: draft 1 of 1\n\nrelay\n');
   expect(hasRemovedWork(progress)).toBe(true);
 });

@@ -17,7 +17,9 @@ const formatSection = (heading: string, body: string): string => `# ${heading}\n
 function formatDesign(source: string): string {
   try {
     const packed = fromBase64(source.slice(source.indexOf('.') + 1)) ?? new Uint8Array();
-    const [name, ...json] = strFromU8(inflateSync(packed, { out: new Uint8Array(MAX_DESIGN_BYTES) })).split('\n');
+    const [name, ...json] = strFromU8(inflateSync(packed, { out: new Uint8Array(MAX_DESIGN_BYTES) })).split(
+      '\n',
+    );
     return formatSection(`Design: ${name}`, JSON.stringify(JSON.parse(json.join('\n')), null, 2));
   } catch {
     return formatSection('A design that can’t be read', source);
@@ -29,14 +31,20 @@ export function formatRemovedWork(progress: Progress): string {
   const code = Object.entries(progress.exercises).flatMap(([slug, { drafts }]) =>
     drafts
       .map(({ source, hasPassed }, i) =>
-        formatSection(`Code for ${slug}: draft ${i + 1} of ${drafts.length}${hasPassed ? ', passed' : ''}`, source),
+        formatSection(
+          `Code for ${slug}: draft ${i + 1} of ${drafts.length}${hasPassed ? ', passed' : ''}`,
+          source,
+        ),
       )
       .reverse(),
   );
   const attacks = listSavedAttacks(progress).map(([key, { moves, best }]) =>
     formatSection(
       `Attack in a sandbox: ${key}`,
-      [`Your last moves: ${moves.join(', ') || 'none'}`, ...(best ? [`Your win: ${best.join(', ') || 'no moves'}`] : [])].join('\n'),
+      [
+        `Your last moves: ${moves.join(', ') || 'none'}`,
+        ...(best ? [`Your win: ${best.join(', ') || 'no moves'}`] : []),
+      ].join('\n'),
     ),
   );
   return [...code, ...listSavedDesigns(progress).map(formatDesign), ...attacks].join('\n');

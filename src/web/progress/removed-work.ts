@@ -10,7 +10,9 @@ export const listSavedDesigns = ({ designs }: Progress): string[] => [
 
 /** Lists the plays of sandboxes that have any move, by their keys. */
 export const listSavedAttacks = ({ puzzles }: Progress) =>
-  Object.entries(puzzles).filter(([key, { moves, best }]) => isSandboxKey(key) && (moves.length > 0 || best?.length));
+  Object.entries(puzzles).filter(
+    ([key, { moves, best }]) => isSandboxKey(key) && (moves.length > 0 || best?.length),
+  );
 
 export const hasRemovedWork = (progress: Progress): boolean =>
   Object.values(progress.exercises).some(({ drafts }) => drafts.length > 0) ||

@@ -23,7 +23,8 @@ const FURTHER_ROWS_HEIGHT = 1.2 * FONT_SIZE;
 const STRIDE = 80;
 
 const slugs = lessons.map(([slug]) => slug);
-const systems = (await loadCoursePuzzles(slugs)).flatMap(({ puzzle, module }) =>
+const systems = (await loadCoursePuzzles(slugs))
+  .flatMap(({ puzzle, module }) =>
     module && puzzle.kind === 'live'
       ? [puzzle, ...(puzzle.harderGoal ? [toGoalPuzzle(puzzle, puzzle.harderGoal)] : [])].map((system) => ({
           name: system.id,
@@ -32,7 +33,8 @@ const systems = (await loadCoursePuzzles(slugs)).flatMap(({ puzzle, module }) =>
           solution: system.solution,
         }))
       : [],
-  ).filter(({ system }) => system.timeline);
+  )
+  .filter(({ system }) => system.timeline);
 
 describe.each(systems)('the lanes of $name', ({ system, module, solution }) => {
   const winning = parseTry(system, module, solution) ?? [];

@@ -17,7 +17,6 @@ import { describeMoves, formatMove, getToken } from '../../puzzles/describe-play
 import { CASE_FIELDS } from '../../puzzles/explore-plays';
 import { findAttack } from '../../puzzles/find-attack';
 import { toGoalPuzzle } from '../../puzzles/harder-goal';
-import type { Judge } from '../../puzzles/judge';
 import { findFirstKeyMoment, findKeyMoment, type KeyMoment } from '../../puzzles/key-moment';
 import { getLiveResult, judgeTry, parseTry, setUpTry } from '../../puzzles/live';
 import { getBreakOutcome, getTrialOutcome, judgeDay, type PuzzleOutcome } from '../../puzzles/outcome';
@@ -170,7 +169,11 @@ function formatTries(
     ...plays.flatMap((tries) => {
       const [first = ''] = tries.split(TRY_SEPARATOR);
       const { isWon, outcome, reason, runHash, marks } = drawTry(first ? first.split(', ') : []);
-      return [`${isWon ? 'win' : 'miss'}: ${formatOutcome(outcome, null)} > ${reason}`, `  #${runHash} ${tries}`, ...marks];
+      return [
+        `${isWon ? 'win' : 'miss'}: ${formatOutcome(outcome, null)} > ${reason}`,
+        `  #${runHash} ${tries}`,
+        ...marks,
+      ];
     }),
   ];
 }

@@ -153,7 +153,8 @@ function Work({ hash, assignment, progress }: WorkProps) {
         <Notice title="The coding exercises are retired">
           <p>
             {`Skip these exercises, because they won’t be graded: ${assignment.retiredExercises.join(', ')}.`}{' '}
-            To get code that you have written, choose “Download work from removed features” at the bottom of this page.
+            To get code that you have written, choose “Download work from removed features” at the bottom of
+            this page.
           </p>
         </Notice>
       )}

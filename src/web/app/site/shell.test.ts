@@ -121,7 +121,9 @@ describe('progress', () => {
       await expect.poll(() => getElement('footer').textContent).toContain('Added from mine.json');
     }
     clickButtons('Download work from removed features');
-    await expect.poll(() => (createUrl.mock.lastCall as [Blob] | undefined)?.[0].text()).toContain('elect();');
+    await expect
+      .poll(() => (createUrl.mock.lastCall as [Blob] | undefined)?.[0].text())
+      .toContain('elect();');
   });
 
   test('says that a file could not be read', async () => {

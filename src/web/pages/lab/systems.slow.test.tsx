@@ -39,7 +39,9 @@ test.each(systems)('opens $scenario with a result, a timeline and every tab', as
   const { chart } = await open(scenario);
   clickButtons('Skip');
   expect(page.get('[data-part=headline]').textContent).toMatch(
-    page.get('[data-part=promises]').textContent?.includes('Failed: ') ? /^(Broken|Degraded)$/ : /^Not broken$/,
+    page.get('[data-part=promises]').textContent?.includes('Failed: ')
+      ? /^(Broken|Degraded)$/
+      : /^Not broken$/,
   );
   expect(count('[data-part=promises] > :not([data-state=open])')).toBeGreaterThan(0);
   if (chart)

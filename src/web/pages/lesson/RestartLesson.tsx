@@ -53,8 +53,9 @@ export function RestartLesson({ slug }: { slug: string }) {
         }
       >
         <p>
-          This clears your answers in this lesson, and puts its puzzles and goals back at their start. Your wins and marks stay. Your
-          first quiz answers stay on record, and your review schedule and the other lessons don’t change.
+          This clears your answers in this lesson, and puts its puzzles and goals back at their start. Your
+          wins and marks stay. Your first quiz answers stay on record, and your review schedule and the other
+          lessons don’t change.
         </p>
       </Dialog>
     </div>

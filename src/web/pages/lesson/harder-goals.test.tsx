@@ -21,7 +21,6 @@ const opening = lesson.puzzles[0] as LoadedPuzzle<LivePuzzle>;
 const openingGoal = opening.puzzle.harderGoal as HarderGoal;
 const openingFrame = <SavedPuzzle loaded={opening} isInArticle />;
 
-
 let page: Rendered | undefined;
 
 /** Leaves the page, and loads it again at `url`, or else at its present address. */

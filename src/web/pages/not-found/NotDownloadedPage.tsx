@@ -9,8 +9,8 @@ export function NotDownloadedPage() {
     <>
       <PageTitle>This lesson isn’t downloaded yet</PageTitle>
       <p className="text">
-        The server can’t be reached. Check your connection, then try again. The{' '}
-        <Link to="/lab/">Lab</Link> and the lessons that you have opened before work offline.
+        The server can’t be reached. Check your connection, then try again. The <Link to="/lab/">Lab</Link>{' '}
+        and the lessons that you have opened before work offline.
       </p>
       <p className="text">
         <Button variant="primary" onClick={() => location.reload()}>

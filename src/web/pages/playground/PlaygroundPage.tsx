@@ -63,7 +63,9 @@ export function PlaygroundPage() {
         )}
         {loaded === 'loading' && <Status>Loading the playground…</Status>}
         {loaded === 'failed' && (
-          <Notice tone="error">The playground didn’t load. Check your connection, and reload the page.</Notice>
+          <Notice tone="error">
+            The playground didn’t load. Check your connection, and reload the page.
+          </Notice>
         )}
       </div>
       <nav ref={pickerRef} className={styles.picker} aria-label="Systems" tabIndex={-1}>

@@ -59,11 +59,14 @@ export function usePuzzleTools(loaded: LoadedPuzzle, { isEmbedded, hasSlimTimeli
     { id: 'present', label: 'Present', onSelect: () => void present() },
   ];
   const { playgroundPath } = loaded;
-  const playgroundItem = playgroundPath === undefined ? undefined : {
-    id: 'playground',
-    label: 'Go to the playground',
-    onSelect: () => open(playgroundPath),
-  };
+  const playgroundItem =
+    playgroundPath === undefined
+      ? undefined
+      : {
+          id: 'playground',
+          label: 'Go to the playground',
+          onSelect: () => open(playgroundPath),
+        };
   return {
     goalSelection,
     menuItems,

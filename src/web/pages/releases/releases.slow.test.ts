@@ -24,8 +24,8 @@ import { openLab } from '#/web/lab/test-lab.fixture';
 import { parseEmbedHash } from '#/web/pictures/picture-source';
 import { getName, listEarlierNames } from '#/web/progress';
 import { FakeBrowser } from '#/web/progress/fake-browser.fixture';
-import { parseProgress } from '#/web/progress/parse-progress';
 import { formatRemovedWork } from '#/web/progress/format-removed-work';
+import { parseProgress } from '#/web/progress/parse-progress';
 import { TOUR_PREFIX } from '#/web/progress/tour-keys';
 import { matchRoute } from '#/web/router';
 import { openDareLink } from '../dares/open-dare-link';
@@ -260,9 +260,12 @@ it.each(['v1-2-0', 'v2-0-0'])('offers the saved designs of %s as plain JSON', as
 
 it('offers every attack that a sandbox of 4.0.0 has saved, and no play of a puzzle', async () => {
   const text = await readRemovedWork('v4-0-0-everything');
-  const plays = Object.entries<{ moves: string[] }>(JSON.parse(progressFiles['v4-0-0-everything'] ?? '').puzzles);
+  const plays = Object.entries<{ moves: string[] }>(
+    JSON.parse(progressFiles['v4-0-0-everything'] ?? '').puzzles,
+  );
   const attacks = plays.filter(([key, { moves }]) => /\/(round |free play)/.test(key) && moves.length > 0);
   expect(attacks).not.toEqual([]);
-  for (const [key, { moves }] of attacks) expect(text).toContain(`${key}\n\nYour last moves: ${moves.join(', ')}`);
+  for (const [key, { moves }] of attacks)
+    expect(text).toContain(`${key}\n\nYour last moves: ${moves.join(', ')}`);
   expect(text).not.toMatch(/: rob-the-bank$/m);
 });

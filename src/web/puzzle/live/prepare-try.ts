@@ -3,7 +3,7 @@
 import { getStartUs } from '#/course/puzzles/fault-spans';
 import type { Judge } from '#/course/puzzles/judge';
 import { findKeyMoment, type KeyMoment } from '#/course/puzzles/key-moment';
-import { judgeTry, setUpTry, type LiveResult } from '#/course/puzzles/live';
+import { judgeTry, type LiveResult, setUpTry } from '#/course/puzzles/live';
 import type { LiveMove } from '#/course/puzzles/live-moves';
 import { findChartEnd } from '#/course/puzzles/timed-ending';
 import type { LiveSystem } from '#/course/schema/live-system';
@@ -21,7 +21,6 @@ const READING_MS_PER_CHARACTER = 80;
 const LEAD_IN_MS = 1_000;
 /** In playback time: how long a run keeps its speed after its last effect. */
 const TAIL_SECONDS = 1.5;
-
 
 export interface TryInput {
   readonly system: LiveSystem;

@@ -272,9 +272,7 @@ function findFrameOverlaps({ screen, model, boxes, piles, reaction, still }: Fra
  */
 export async function findOverlaps(slug: string, limit: number): Promise<string[]> {
   const overlaps = new Map<string, string>();
-  const stages = [
-    ...(await loadArticlePuzzles(slug)).map(listPuzzleFrames),
-  ];
+  const stages = [...(await loadArticlePuzzles(slug)).map(listPuzzleFrames)];
   for (const frames of stages)
     for (const frame of frames) {
       for (const overlap of findFrameOverlaps(frame))

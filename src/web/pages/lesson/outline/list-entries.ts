@@ -6,8 +6,8 @@ import {
   getExplanationAnchor,
   getHeadingId,
   getPuzzleAnchor,
-  QUIZ_ANCHOR,
   PLAYGROUND_ANCHOR,
+  QUIZ_ANCHOR,
   TAKEAWAYS_HEADING,
 } from '#/course/heading-id';
 import { attachUnits } from '#/web/ui';
