@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { encodeResponseBody } from '../src/tooling/scripts/serve.mjs';
+import { gzipSync } from 'node:zlib';
 import { routeFrameScripts, waitForPage, waitForShell } from './support/actions';
 import { expect, test } from './support/fixtures';
 import { lessonSlugs } from './support/lesson-slugs';
@@ -21,7 +21,8 @@ const dist = fileURLToPath(new URL('../dist/', import.meta.url));
 
 function expectWithinBudget(budget: keyof typeof BUDGET_KB, paths: string[]): number {
   const sizeKb =
-    paths.reduce((sum, path) => sum + encodeResponseBody(join(dist, path)).body.length, 0) / 1000;
+    paths.reduce((sum, path) => sum + gzipSync(readFileSync(join(dist, path)), { level: 9 }).length, 0) /
+    1000;
   test.info().annotations.push({ type: budget, description: `${sizeKb} kB` });
   expect(sizeKb, `${budget} were measured`).toBeGreaterThan(0);
   expect.soft(sizeKb, budget).toBeLessThanOrEqual(BUDGET_KB[budget]);

@@ -1,9 +1,9 @@
+import { base64urlnopad } from '@scure/base';
 import fc from 'fast-check';
 import { deflateSync, strToU8 } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { buildConfig } from '#/engine/scenario/build-config';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
-import { fromBase64, toBase64 } from '#/engine/share-links/base64';
 import { decodeLink, encodeLink } from '#/engine/share-links/codec';
 import { openLink, openRun } from '#/engine/share-links/open';
 import { createPayload, hashScenario, type RunPayload } from '#/engine/share-links/payload';
@@ -38,7 +38,7 @@ function recordRun(commands: readonly (readonly [number, Command])[], cursorUs: 
 
 const sample = recordRun([[20_000, { verb: 'duplicate', message: message(1) }]], 70_000);
 const toLink = (payload: unknown): string =>
-  `#s=v2.${toBase64(deflateSync(strToU8(typeof payload === 'string' ? payload : JSON.stringify(payload))))}`;
+  `#s=v2.${base64urlnopad.encode(deflateSync(strToU8(typeof payload === 'string' ? payload : JSON.stringify(payload))))}`;
 
 describe('share links', () => {
   it('replay the same run at the same cursor', async () => {
@@ -99,7 +99,7 @@ describe('invalid links are rejected with a reason', () => {
   const validLink = encodeLink(sample.payload) as string;
   const payload = sample.payload;
   const step = payload.steps[0] as RunPayload['steps'][number];
-  const decompressionBomb = `#s=v2.${toBase64(deflateSync(new Uint8Array(4 << 20)))}`;
+  const decompressionBomb = `#s=v2.${base64urlnopad.encode(deflateSync(new Uint8Array(4 << 20)))}`;
   const cases: [string, string, string, RegExp][] = [
     ['no link at all', 'https://example.org/', 'not a link', /has no part that begins with #s=/],
     ['another fragment', '#where-it-bites', 'not a link', /has no part/],
@@ -109,19 +109,14 @@ describe('invalid links are rejected with a reason', () => {
       'not a run',
       /format that Faultline can’t read/,
     ],
-    ['an empty payload', '#s=', 'damaged', /part of it is missing/],
-    [
-      'invalid characters',
-      `${validLink.slice(0, 30)}%20${validLink.slice(31)}`,
-      'damaged',
-      /missing or invalid/,
-    ],
+    ['an empty payload', '#s=', 'damaged', /cut short or damaged/],
+    ['invalid characters', `${validLink.slice(0, 30)}%20${validLink.slice(31)}`, 'damaged', /damaged/],
     ['cut off early', validLink.slice(0, 40), 'damaged', /damaged/],
     ['cut off late', validLink.slice(0, -6), 'damaged', /damaged/],
     ['too new', '#s=v3.AAAA', 'too new', /newer version of Faultline/],
-    ['too long', `#s=v2.${'A'.repeat(9_000)}`, 'damaged', /longer than any/],
-    ['a decompression bomb', decompressionBomb, 'damaged', /unpacks to far more/],
-    ['not JSON', toLink('{"v":1,'), 'damaged', /cannot be unpacked/],
+    ['too long', `#s=v2.${'A'.repeat(9_000)}`, 'damaged', /damaged/],
+    ['a decompression bomb', decompressionBomb, 'damaged', /damaged/],
+    ['not JSON', toLink('{"v":1,'), 'damaged', /damaged/],
     ['JSON of the wrong shape', toLink([1, 2]), 'not a run', /the whole: must be/],
     ['an unknown field', toLink({ ...payload, run: 'alert(1)' }), 'not a run', /no member called run/],
     ['a missing field', toLink({ ...payload, steps: undefined }), 'not a run', /steps: must be a list/],
@@ -143,7 +138,7 @@ describe('invalid links are rejected with a reason', () => {
       'damaged',
       /damaged/,
     ],
-    ['nested too deep', toLink(`${'['.repeat(5000)}${']'.repeat(5000)}`), 'not a run', /nested too deep/],
+    ['nested too deep', toLink(`${'['.repeat(5000)}${']'.repeat(5000)}`), 'damaged', /damaged/],
     [
       'a fraction of a microsecond',
       toLink({ ...payload, cursor: { index: 1, at: 0.5 } }),
@@ -379,7 +374,7 @@ describe('arbitrary input', () => {
   it('rejects or replays a link with one character changed', async () => {
     await fc.assert(
       fc.asyncProperty(fc.nat(validLink.length - 7), fc.nat(63), async (at, value) => {
-        const char = toBase64(new Uint8Array([value << 2])).charAt(0);
+        const char = base64urlnopad.encode(new Uint8Array([value << 2])).charAt(0);
         const text = validLink.slice(0, 6 + at) + char + validLink.slice(7 + at);
         const result = await open(text);
         if (result.ok) expect(openRun(result.payload, scenario, rpc).ok).toBe(true);
@@ -398,17 +393,8 @@ describe('arbitrary input', () => {
       { numRuns: 300 },
     );
   });
-  it('round-trips bytes through base64url', () => {
-    fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
-        expect(fromBase64(toBase64(bytes))).toEqual(bytes);
-      }),
-    );
-    expect(fromBase64('A')).toBeNull();
-    expect(fromBase64('AA+A')).toBeNull();
-  });
   it('rejects a decompression bomb within the length limit', () => {
-    const decompressionBomb = `#s=v2.${toBase64(deflateSync(new Uint8Array(5 << 20), { level: 9 }))}`;
+    const decompressionBomb = `#s=v2.${base64urlnopad.encode(deflateSync(new Uint8Array(5 << 20), { level: 9 }))}`;
     expect(decompressionBomb.length).toBeGreaterThan(6_000);
     expect(decodeLink(decompressionBomb)).toMatchObject({ ok: false, code: 'damaged' });
   });

@@ -1,11 +1,11 @@
 /** Injects hostile values into valid links. Limits are on work, not on time. */
 
+import { base64urlnopad } from '@scure/base';
 import fc from 'fast-check';
 import { strToU8, zlibSync } from 'fflate';
 import { expect, it } from 'vitest';
 import type { ProtocolModule } from '#/engine/contracts';
 import { buildConfig } from '#/engine/scenario/build-config';
-import { toBase64 } from '#/engine/share-links/base64';
 import { openLink } from '#/engine/share-links/open';
 import { createPayload } from '#/engine/share-links/payload';
 import { Recording } from '#/engine/sim';
@@ -70,7 +70,7 @@ it('opens or rejects mutated links with bounded work', async () => {
   const open = (payload: unknown) => {
     handlerCalls = 0;
     const packed = zlibSync(strToU8(JSON.stringify(payload))).slice(2, -4);
-    return openLink(`#s=v2.${toBase64(packed)}`, content, load);
+    return openLink(`#s=v2.${base64urlnopad.encode(packed)}`, content, load);
   };
   for (const payload of payloads) {
     await open(payload);

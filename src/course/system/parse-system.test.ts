@@ -1,7 +1,7 @@
+import { base64urlnopad } from '@scure/base';
 import fc from 'fast-check';
 import { deflateSync, strToU8 } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { toBase64 } from '#/engine/share-links/base64';
 import { formatDigest, hashString } from '#/engine/sim/trace/digest';
 import { EXAMPLES, STARTER } from './examples';
 import { cleanName, decodeSystem, encodeSystem, parseSystem, SystemError } from './parse-system';
@@ -26,7 +26,7 @@ const withUsers = (change: object) => ({ ...STARTER, users: { ...STARTER.users, 
 
 /** Gives any bytes a right checksum, as an attacker would. */
 function sign(bytes: Uint8Array): string {
-  const packed = toBase64(bytes);
+  const packed = base64urlnopad.encode(bytes);
   return `1.${formatDigest(hashString(0, packed))}.${packed}`;
 }
 const pack = (json: string) => deflateSync(strToU8(json));

@@ -1,9 +1,7 @@
 /** Reads a system from a link, the progress or a file, any of which can hold anything. */
 
-import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import * as z from 'zod/mini';
-import { fromBase64, toBase64 } from '#/engine/share-links/base64';
-import { formatDigest, hashString } from '#/engine/sim/trace/digest';
+import { DAMAGED, packJson, unpackJson } from '#/engine/share-links/packed-json';
 import { formatNumber } from '#/engine/text';
 import {
   EFFECTS,
@@ -27,10 +25,7 @@ export class SystemError extends Error {}
 /** In a link, this precedes the text of `encodeSystem`. */
 export const LINK_PREFIX = '#system=';
 
-const FORMAT = 1;
-/** The largest system takes about a third of each. */
-const MAX_ENCODED_LENGTH = 8000;
-const MAX_JSON_BYTES = 32_000;
+const FORMAT = { version: 1, hasChecksum: true };
 
 /** Removes control characters, which could reorder or break the text around a name. */
 export const cleanName = (name: string): string =>
@@ -162,35 +157,20 @@ export function parseSystem(value: unknown): System {
   return data;
 }
 
-const getChecksum = (packed: string): string => formatDigest(hashString(0, packed));
-
 /** Returns a system as a short text, for links and the progress: the format, a checksum, and its deflated JSON. */
-export function encodeSystem(system: System): string {
-  const packed = toBase64(deflateSync(strToU8(JSON.stringify(system))));
-  return `${FORMAT}.${getChecksum(packed)}.${packed}`;
-}
+export const encodeSystem = (system: System): string => packJson(JSON.stringify(system), FORMAT);
 
-function unpack(packed: string): unknown {
+function parseJson(json: string): unknown {
   try {
-    return JSON.parse(
-      strFromU8(inflateSync(fromBase64(packed) as Uint8Array, { out: new Uint8Array(MAX_JSON_BYTES) })),
-    );
+    return JSON.parse(json);
   } catch {
-    return undefined;
+    throw new SystemError(DAMAGED.reason);
   }
 }
 
 /** @throws {SystemError} If the text is damaged, from a later release, or not a valid system. */
 export function decodeSystem(text: string): System {
-  // A link in a sentence often takes the closing punctuation with it.
-  const match =
-    text.length <= MAX_ENCODED_LENGTH ? /^(\d{1,4})\.(\w+)\.([\w-]+)[).,;:!?'\]]{0,3}$/.exec(text) : null;
-  const [, format, checksum, packed = ''] = match ?? [];
-  if (Number(format) > FORMAT)
-    throw new SystemError(
-      'This system was made by a newer version of Faultline. Reload the page to get that version.',
-    );
-  const value = checksum === getChecksum(packed) ? unpack(packed) : undefined;
-  if (value === undefined) throw new SystemError('The link is cut short or damaged. Ask for it again.');
-  return parseSystem(value);
+  const unpacked = unpackJson(text, FORMAT);
+  if ('code' in unpacked) throw new SystemError(unpacked.reason);
+  return parseSystem(parseJson(unpacked.json));
 }

@@ -8,13 +8,16 @@ describe('decodeText', () => {
     ['UTF-8', (source) => Buffer.from(source)],
     ['UTF-16LE', (source) => Buffer.from(source, 'utf16le')],
     ['UTF-16BE', (source) => Buffer.from(source, 'utf16le').swap16()],
-  ])('decodes %s with and without a byte order mark', (_, encode) => {
-    expect(decodeText(encode(text))).toBe(text);
+  ])('decodes %s with a byte order mark', (_, encode) => {
     expect(decodeText(encode(`\uFEFF${text}`))).toBe(text);
   });
 
-  it('reports where truncated UTF-16 ends', () => {
-    const bytes = Buffer.from('\uFEFFab\ncd', 'utf16le').subarray(0, -1);
-    expect(decodeText(bytes)).toMatchObject({ line: 2, column: 2, reason: 'The file is not valid UTF-16.' });
+  it('decodes UTF-8 without a byte order mark', () => expect(decodeText(Buffer.from(text))).toBe(text));
+
+  it.each([
+    ['Windows-1252', Buffer.from('ab\ncé', 'latin1'), { line: 2, column: 2 }],
+    ['UTF-16 without a byte order mark', Buffer.from('ab', 'utf16le'), { line: 1, column: 2 }],
+  ])('says where %s stops being UTF-8', (_, bytes, position) => {
+    expect(decodeText(bytes)).toMatchObject({ ...position, reason: 'The file is not valid UTF-8.' });
   });
 });

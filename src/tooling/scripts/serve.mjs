@@ -1,15 +1,14 @@
 // @ts-check
 // The file server of `npm start`, `npm run preview` and the tests. By default it is a minimal static host, with a deep
-// base path and no fallback to index.html, so that a build that works here works anywhere. Does not support range
-// requests, caching or HTTP/2.
+// base path and no fallback to index.html, so that a build that works here works anywhere.
 
-import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { isIPv6 } from 'node:net';
-import { extname, join, sep } from 'node:path';
+import { join, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { gzipSync } from 'node:zlib';
+import compression from 'compression';
+import sirv from 'sirv';
 
 const DEFAULT_BASE = '/some/deep/base/';
 const DEFAULT_PORT = 4179;
@@ -19,41 +18,6 @@ const FILE_PATH = /\.(?!html?$)[a-z][a-z0-9]*$/i;
 const SHELLS = ['index.html', 'top-shell.html', 'shell.html'];
 
 const countFolders = (/** @type {string} */ path) => path.split('/').length - 2;
-
-/** @type {Record<string, string>} */
-const CONTENT_TYPES = {
-  '.css': 'text/css; charset=utf-8',
-  '.html': 'text/html; charset=utf-8',
-  '.ico': 'image/x-icon',
-  '.js': 'text/javascript; charset=utf-8',
-  '.json': 'application/json; charset=utf-8',
-  '.map': 'application/json; charset=utf-8',
-  '.mjs': 'text/javascript; charset=utf-8',
-  '.png': 'image/png',
-  '.svg': 'image/svg+xml; charset=utf-8',
-  '.txt': 'text/plain; charset=utf-8',
-  '.webmanifest': 'application/manifest+json; charset=utf-8',
-  '.webp': 'image/webp',
-  '.woff2': 'font/woff2',
-  '.xml': 'application/xml; charset=utf-8',
-};
-const COMPRESSED_EXTENSIONS = new Set(['.png', '.webp', '.woff2', '.ico']);
-
-/**
- * Keyed by content hash, because tests copy and change files.
- * @type {Map<string, Buffer>}
- */
-const gzipCache = new Map();
-
-/** Returns the bytes sent for a file. The size budget tests measure the same bytes. */
-export function encodeResponseBody(/** @type {string} */ file) {
-  const body = readFileSync(file);
-  if (COMPRESSED_EXTENSIONS.has(extname(file))) return { body, encoding: undefined };
-  const hash = createHash('sha1').update(body).digest('hex');
-  const compressed = gzipCache.get(hash) ?? gzipSync(body, { level: 9 });
-  gzipCache.set(hash, compressed);
-  return { body: compressed, encoding: 'gzip' };
-}
 
 /**
  * @typedef {object} ServeOptions
@@ -81,6 +45,12 @@ export async function serve({
   isSinglePage = false,
   prefix = '',
 }) {
+  const compress = /** @type {import('sirv').RequestHandler} */ (compression());
+  // With `dev`, it looks at the disk for each request, because builds and tests replace files.
+  const sendFile = sirv(root, {
+    dev: true,
+    setHeaders: (response) => response.setHeaders(new Headers({ 'cache-control': 'no-cache', ...headers })),
+  });
   const server = createServer((request, response) => {
     const sendError = (/** @type {number} */ status, /** @type {string} */ text) => {
       response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' }).end(`${text}\n`);
@@ -112,22 +82,12 @@ export async function serve({
     // The service worker fetches the shells by their names.
     const isShell = [...SHELLS, '404.html'].includes(name);
     const shell = SHELLS[countFolders(pathname) - countFolders(base)] ?? '404.html';
-    const file = join(root, isPage && !isShell ? shell : name);
+    const fileName = isPage && !isShell ? shell : name;
+    const file = join(root, fileName);
     if (!(file + sep).startsWith(join(root, sep)) || !existsSync(file)) return sendError(404, 'not found');
     if (statSync(file).isDirectory() && !path.endsWith('/')) return redirect(`${pathname}/`);
-    const target = statSync(file).isDirectory() ? join(file, 'index.html') : file;
-    if (!existsSync(target)) return sendError(404, 'not found');
-    const { body, encoding } = encodeResponseBody(target);
-    const acceptsGzip = /\bgzip\b/.test(String(request.headers['accept-encoding'] ?? ''));
-    const payload = encoding && !acceptsGzip ? readFileSync(target) : body;
-    response.writeHead(200, {
-      'content-type': CONTENT_TYPES[extname(target)] ?? 'application/octet-stream',
-      'content-length': payload.length,
-      'cache-control': 'no-cache',
-      ...headers,
-      ...(encoding && acceptsGzip ? { 'content-encoding': encoding } : {}),
-    });
-    response.end(request.method === 'HEAD' ? undefined : payload);
+    request.url = `/${encodeURI(fileName)}`;
+    compress(request, response, () => sendFile(request, response, () => sendError(404, 'not found')));
   });
   await new Promise((resolve, reject) => {
     server.once('error', reject);

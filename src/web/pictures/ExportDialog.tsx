@@ -1,5 +1,6 @@
 /** Saves a picture as an image, or gives the code that embeds it. Both keep the position of its controls. */
 
+import { base64 } from '@scure/base';
 import { useState } from 'react';
 import type { Position } from '#/course/pictures/computed-picture';
 import { hrefTo, useRouteContext } from '#/web/router';
@@ -37,8 +38,7 @@ async function inlineFonts(): Promise<string> {
       const path = /url\("([^"]+)"\)/.exec(cssText)?.[1];
       if (!path || path.startsWith('data:')) return cssText;
       const bytes = new Uint8Array(await (await fetch(new URL(path, href ?? location.href))).arrayBuffer());
-      const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
-      return cssText.replace(path, `data:font/woff2;base64,${base64}`);
+      return cssText.replace(path, `data:font/woff2;base64,${base64.encode(bytes)}`);
     }),
   );
   return (await Promise.all(rules)).join('\n');

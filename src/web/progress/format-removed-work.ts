@@ -1,7 +1,6 @@
 /** Turns the work from removed features into one text file. */
 
-import { inflateSync, strFromU8 } from 'fflate';
-import { fromBase64 } from '#/engine/share-links/base64';
+import { inflateText } from '#/engine/share-links/packed-json';
 import type { Progress } from './progress';
 import { listSavedAttacks, listSavedDesigns } from './removed-work';
 
@@ -16,10 +15,8 @@ const formatSection = (heading: string, body: string): string => `# ${heading}\n
  */
 function formatDesign(source: string): string {
   try {
-    const packed = fromBase64(source.slice(source.indexOf('.') + 1)) ?? new Uint8Array();
-    const [name, ...json] = strFromU8(inflateSync(packed, { out: new Uint8Array(MAX_DESIGN_BYTES) })).split(
-      '\n',
-    );
+    const text = inflateText(source.slice(source.indexOf('.') + 1), MAX_DESIGN_BYTES) ?? '';
+    const [name, ...json] = text.split('\n');
     return formatSection(`Design: ${name}`, JSON.stringify(JSON.parse(json.join('\n')), null, 2));
   } catch {
     return formatSection('A design that can’t be read', source);

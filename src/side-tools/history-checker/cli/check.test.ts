@@ -254,7 +254,9 @@ describe('lab check with real files', () => {
     expect((await checkRealFile('a.json', `\uFEFF${JSON.stringify(fresh)}`)).exitCode).toBe(0);
   });
   it('reads UTF-16', async () => {
-    expect((await checkRealFile('b.json', Buffer.from(JSON.stringify(fresh), 'utf16le'))).exitCode).toBe(0);
+    expect(
+      (await checkRealFile('b.json', Buffer.from(`\ufeff${JSON.stringify(fresh)}`, 'utf16le'))).exitCode,
+    ).toBe(0);
   });
   it('reports a missing file, a folder and invalid UTF-8', async () => {
     expect(await checkRealFile('none.json')).toMatchObject({

@@ -1,8 +1,9 @@
 /**
- * A JSON parser that reports positions. Unlike `JSON.parse`, it rejects duplicate keys and keeps every digit of a
- * number, so that no data is lost silently.
+ * Parses JSON with positions. Unlike `JSON.parse`, it rejects duplicate keys and keeps every digit of a number, so that
+ * no data is lost silently.
  */
 
+import { type ParseErrorCode, printParseErrorCode, visit } from 'jsonc-parser';
 import type { Json } from '#/engine/sim';
 import { MAX_DEPTH, ParseError } from './parse-error';
 import { isLosslessNumber } from './precise-numbers';
@@ -17,7 +18,100 @@ export interface JsonDocument {
   readonly getItemOffsets: (path: JsonPath) => readonly number[];
 }
 
+const ERRORS: Partial<Record<ReturnType<typeof printParseErrorCode>, string>> = {
+  PropertyNameExpected: 'Expected a name in quotation marks, found {token}.',
+  ValueExpected: 'Expected a value, found {token}.',
+  ColonExpected: 'Expected a colon, found {token}.',
+  CommaExpected: 'Expected a comma, found {token}.',
+  CloseBraceExpected: 'Expected a comma or }, found {token}.',
+  CloseBracketExpected: 'Expected a comma or ], found {token}.',
+  EndOfFileExpected: 'Expected the end of the file, found {token}.',
+  UnexpectedEndOfString: 'This text has no closing quotation mark on its line.',
+  InvalidEscapeCharacter: 'This text has an escape that JSON doesn’t have.',
+  InvalidUnicode: 'This text has an escape that JSON doesn’t have.',
+  InvalidCharacter: 'This text has a control character. Write a tab as \\t.',
+};
+
+function createError(text: string, code: ParseErrorCode, offset: number): ParseError {
+  const token = /^(?:[\w.+-]+|.)/su.exec(text.slice(offset, offset + 20))?.[0] ?? 'the end of the file';
+  const template = ERRORS[printParseErrorCode(code)] ?? 'Expected JSON, found {token}.';
+  return new ParseError(
+    offset,
+    template.replace('{token}', () => token),
+  );
+}
+
 const isJsonLines = (text: string): boolean => /^\s*\{.*\}[ \t]*,?[ \t]*\n\s*\{/.test(text);
+
+/** Makes an array of JSON Lines. Each value is then one character further from the start. */
+const joinLines = (text: string): string =>
+  `[${text.replace(/\}([ \t]*)\n(?=\s*\{)/g, '}$1,').replace(/,(\s*)$/, '$1')}]`;
+
+interface OpenValue {
+  readonly value: Json[] | Record<string, Json>;
+  readonly isOnPath: boolean;
+  /** Of the member that comes next. */
+  name: string;
+}
+
+function parse(text: string, path?: JsonPath) {
+  const shift = isJsonLines(text) ? 1 : 0;
+  const source = shift ? joinLines(text) : text;
+  const toOffset = (at: number) => Math.max(0, at - shift);
+  const found = { value: null as Json, offset: 0, itemOffsets: [] as number[] };
+  const open: OpenValue[] = [];
+
+  /** @returns Whether the value is the one at `path`, or an ancestor of it. */
+  function add(value: Json, at: number): boolean {
+    const offset = toOffset(at);
+    if (open.length > MAX_DEPTH)
+      throw new ParseError(offset, `This is nested deeper than ${MAX_DEPTH} levels.`);
+    const parent = open.at(-1);
+    let isOnPath = path !== undefined;
+    if (!parent) found.value = value;
+    else if (Array.isArray(parent.value)) {
+      if (parent.isOnPath && open.length - 1 === path?.length) found.itemOffsets.push(offset);
+      isOnPath = parent.isOnPath && path?.[open.length - 1] === parent.value.length;
+      parent.value.push(value);
+    } else {
+      isOnPath = parent.isOnPath && path?.[open.length - 1] === parent.name;
+      parent.value[parent.name] = value;
+    }
+    if (isOnPath) found.offset = offset;
+    return isOnPath;
+  }
+  const begin = (value: OpenValue['value'], at: number) =>
+    void open.push({ value, isOnPath: add(value, at), name: '' });
+
+  visit(
+    source,
+    {
+      onObjectBegin: (at) => begin({}, at),
+      onArrayBegin: (at) => begin([], at),
+      onObjectEnd: () => void open.pop(),
+      onArrayEnd: () => void open.pop(),
+      onObjectProperty(name, at) {
+        const parent = open.at(-1) as OpenValue;
+        if (name === '__proto__') throw new ParseError(toOffset(at), 'No member may be called __proto__.');
+        if (Object.hasOwn(parent.value, name))
+          throw new ParseError(toOffset(at), `${JSON.stringify(name)} is given twice.`);
+        parent.name = name;
+      },
+      onLiteralValue(value: Json, at, length) {
+        if (typeof value !== 'number') return void add(value, at);
+        if (!Number.isFinite(value))
+          throw new ParseError(toOffset(at), 'This number is larger than any that can be kept.');
+        const digits = source.slice(at, at + length);
+        add(isLosslessNumber(digits) ? value : digits, at);
+      },
+      onError(code, at) {
+        throw createError(text, code, toOffset(at));
+      },
+    },
+    { disallowComments: true },
+  );
+  return found;
+}
 
 /**
  * Parses JSON or JSON Lines (as an array). Numbers that would lose digits are returned as strings.
@@ -29,137 +123,4 @@ export function parseJsonDocument(text: string): JsonDocument {
     getOffset: (path) => parse(text, path).offset,
     getItemOffsets: (path) => parse(text, path).itemOffsets,
   };
-}
-
-const NUMBER = /-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?/y;
-const ESCAPE = /\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/y;
-const LITERALS: readonly (readonly [string, Json])[] = [
-  ['null', null],
-  ['true', true],
-  ['false', false],
-];
-
-/** Describes the token at an offset, for error messages. */
-function describeToken(text: string, offset: number): string {
-  if (offset >= text.length) return 'the end of the file';
-  const word = /^[\w.+-]+/.exec(text.slice(offset, offset + 20))?.[0];
-  return word ?? String.fromCodePoint(text.codePointAt(offset) ?? 0);
-}
-
-function parse(
-  text: string,
-  path?: JsonPath,
-): { readonly value: Json; readonly offset: number; readonly itemOffsets: readonly number[] } {
-  let offset = 0;
-  let targetOffset = 0;
-  const itemOffsets: number[] = [];
-
-  const consumePattern = (pattern: RegExp): RegExpExecArray | null => {
-    pattern.lastIndex = offset;
-    const match = pattern.exec(text);
-    if (match) offset = pattern.lastIndex;
-    return match;
-  };
-  const createError = (expectation: string): ParseError =>
-    new ParseError(offset, `Expected ${expectation}, found ${describeToken(text, offset)}.`);
-  const skipWhitespace = (): void => {
-    while (offset < text.length && ' \t\r\n'.includes(text[offset] as string)) offset++;
-  };
-  /** Consumes the next non-whitespace character if it is `char`. */
-  const consume = (char: string): boolean => {
-    skipWhitespace();
-    if (text[offset] !== char) return false;
-    offset++;
-    return true;
-  };
-
-  function parseString(): string {
-    const start = offset;
-    offset++;
-    while (text[offset] !== '"') {
-      // Also true at the end of the file, where charCodeAt returns NaN.
-      if (!(text.charCodeAt(offset) >= 32)) {
-        if (text[offset] === '\t') throw new ParseError(offset, 'A tab within a text is written \\t.');
-        throw new ParseError(start, 'This text has no closing quotation mark on its line.');
-      }
-      if (text[offset] !== '\\') offset++;
-      else if (!consumePattern(ESCAPE)) throw new ParseError(offset, 'JSON has no such escape.');
-    }
-    offset++;
-    return JSON.parse(text.slice(start, offset)) as string;
-  }
-
-  function parseNumber(): Json {
-    const start = offset;
-    const match = consumePattern(NUMBER);
-    const value = Number(match?.[0]);
-    if (!match) throw createError('a digit');
-    if (!Number.isFinite(value))
-      throw new ParseError(start, 'This number is larger than any that can be kept.');
-    return isLosslessNumber(match[0]) ? value : match[0];
-  }
-
-  function parseArray(depth: number, isOnPath: boolean): Json {
-    const items: Json[] = [];
-    if (consume(']')) return items;
-    for (;;) {
-      skipWhitespace();
-      if (isOnPath && depth === path?.length) itemOffsets.push(offset);
-      items.push(parseValue(depth + 1, isOnPath && path?.[depth] === items.length));
-      if (consume(']')) return items;
-      if (!consume(',')) throw createError('a comma or ]');
-    }
-  }
-
-  function parseObject(depth: number, isOnPath: boolean): Json {
-    const members: Record<string, Json> = {};
-    if (consume('}')) return members;
-    for (;;) {
-      skipWhitespace();
-      const start = offset;
-      if (text[offset] !== '"') throw createError('a name in quotation marks');
-      const name = parseString();
-      if (name === '__proto__') throw new ParseError(start, 'No member may be called __proto__.');
-      if (Object.hasOwn(members, name))
-        throw new ParseError(start, `${JSON.stringify(name)} is given twice.`);
-      if (!consume(':')) throw createError('a colon');
-      members[name] = parseValue(depth + 1, isOnPath && path?.[depth] === name);
-      if (consume('}')) return members;
-      if (!consume(',')) throw createError('a comma or }');
-    }
-  }
-
-  function parseValue(depth: number, isOnPath: boolean): Json {
-    skipWhitespace();
-    if (isOnPath) targetOffset = offset;
-    if (depth > MAX_DEPTH) throw new ParseError(offset, `This is nested deeper than ${MAX_DEPTH} levels.`);
-    const char = text[offset] ?? '';
-    if (char === '"') return parseString();
-    if (char === '[' || char === '{') {
-      offset++;
-      return char === '[' ? parseArray(depth, isOnPath) : parseObject(depth, isOnPath);
-    }
-    if (char === '-' || (char >= '0' && char <= '9')) return parseNumber();
-    const literal = LITERALS.find(([name]) => text.startsWith(name, offset));
-    if (!literal) throw createError('a value');
-    offset += literal[0].length;
-    return literal[1];
-  }
-
-  function parseLines(): Json {
-    const items: Json[] = [];
-    skipWhitespace();
-    do {
-      if (path?.length === 0) itemOffsets.push(offset);
-      items.push(parseValue(1, path?.[0] === items.length));
-      consume(',');
-      skipWhitespace();
-    } while (offset < text.length);
-    return items;
-  }
-
-  const root = isJsonLines(text) ? parseLines() : parseValue(0, path !== undefined);
-  skipWhitespace();
-  if (offset < text.length) throw createError('the end of the file');
-  return { value: root, offset: targetOffset, itemOffsets };
 }

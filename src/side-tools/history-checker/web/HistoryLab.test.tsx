@@ -98,7 +98,7 @@ describe('HistoryLab', () => {
   it('opens a dropped UTF-16 file, and shows its warning beside the verdict', async () => {
     renderLab();
     const text = '{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :read :value nil}';
-    const file = new File([new Uint8Array(Buffer.from(text, 'utf16le'))], 'history.edn');
+    const file = new File([new Uint8Array(Buffer.from(`\ufeff${text}`, 'utf16le'))], 'history.edn');
     await act(async () => {
       dispatchEvent(Object.assign(new Event('drop'), { dataTransfer: { files: [file] } }));
       await vi.dynamicImportSettled();

@@ -35,7 +35,7 @@ export function ExportPanel({ editor }: { editor: EditorStore }) {
 
   async function share(): Promise<void> {
     setLink(null);
-    const hash = await encodeDraftLink(editor.store.getState().draft);
+    const hash = encodeDraftLink(editor.store.getState().draft);
     if (hash === null) return setStatus('This history is too long for a link. Download it instead.');
     const url = `${window.location.href.split('#')[0]}${hash}`;
     try {

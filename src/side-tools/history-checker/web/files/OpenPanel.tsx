@@ -182,18 +182,13 @@ export function OpenPanel({ editor, hash, ref, loadParser = importParser }: Open
   useEffect(() => void loadParser().catch(() => {}), [loadParser]);
   useEffect(() => {
     if (!isDraftLink(hash)) return;
-    void decodeDraftLink(hash).then((parsed) => {
-      if ('error' in parsed) return setError(parsed.error);
-      editor.open(parsed.draft, 'preview');
-      // Remove the link from the URL, so that a reload doesn't replace the user's edits.
-      window.history.replaceState(
-        window.history.state,
-        '',
-        window.location.pathname + window.location.search,
-      );
-      setError(null);
-      setStatus(`${parsed.draft.name}, from a link. Undo brings back what was there.`);
-    });
+    const parsed = decodeDraftLink(hash);
+    if ('error' in parsed) return setError(parsed.error);
+    editor.open(parsed.draft, 'preview');
+    // Remove the link from the URL, so that a reload doesn't replace the user's edits.
+    window.history.replaceState(window.history.state, '', window.location.pathname + window.location.search);
+    setError(null);
+    setStatus(`${parsed.draft.name}, from a link. Undo brings back what was there.`);
   }, [hash, editor]);
 
   useImperativeHandle(ref, () => ({ openFile: (file) => void openFile(file) }));

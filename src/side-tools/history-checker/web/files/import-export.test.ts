@@ -2,8 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { examples } from '#/engine/checkers';
 import { serializeHistory } from '#/engine/run-export/serialize-history';
+import { MAX_LINK_LENGTH } from '#/engine/share-links/packed-json';
 import { createDraft, draftToHistory } from '../editor/draft';
-import { decodeDraftLink, encodeDraftLink, isDraftLink, MAX_LINK_LENGTH } from './draft-link';
+import { decodeDraftLink, encodeDraftLink, isDraftLink } from './draft-link';
 import { toFileName } from './file-name';
 import { getExcerpt, parseText } from './parse-text';
 
@@ -48,9 +49,9 @@ describe('draft links', () => {
   const draft = createDraft(firstHistory, 'register');
   it('round-trip a draft', async () => {
     for (const history of histories) {
-      const hash = (await encodeDraftLink(createDraft(history, 'register'))) ?? '';
+      const hash = encodeDraftLink(createDraft(history, 'register')) ?? '';
       expect(isDraftLink(hash)).toBe(true);
-      const parsed = await decodeDraftLink(hash);
+      const parsed = decodeDraftLink(hash);
       expect('draft' in parsed && draftToHistory(parsed.draft)).toEqual(history);
     }
   });
@@ -58,7 +59,7 @@ describe('draft links', () => {
     const keyed = createDraft({ ...firstHistory, initial: { x: 9, y: 4 } }, 'register', [
       '1 read was ignored.',
     ]);
-    expect(await decodeDraftLink((await encodeDraftLink(keyed)) ?? '')).toEqual({ draft: keyed });
+    expect(decodeDraftLink(encodeDraftLink(keyed) ?? '')).toEqual({ draft: keyed });
   });
   it('are not created for a draft that is too long', async () => {
     const operations = Array.from({ length: 3_000 }, (_, i) => ({
@@ -68,10 +69,10 @@ describe('draft links', () => {
       start: i * 10 + ((i * 31) % 7),
       end: i * 10 + 8,
     }));
-    expect(await encodeDraftLink({ ...draft, operations })).toBeNull();
+    expect(encodeDraftLink({ ...draft, operations })).toBeNull();
   });
   it('give an error if damaged, empty or from a newer version', async () => {
-    const hash = (await encodeDraftLink(draft)) ?? '';
+    const hash = encodeDraftLink(draft) ?? '';
     for (const invalid of [
       `${hash.slice(0, -9)}`,
       '#h=',
@@ -79,16 +80,16 @@ describe('draft links', () => {
       '#h=v1.!!',
       `#h=v1.${'A'.repeat(MAX_LINK_LENGTH)}`,
     ]) {
-      expect(await decodeDraftLink(invalid)).toHaveProperty('error');
+      expect(decodeDraftLink(invalid)).toHaveProperty('error');
     }
-    expect(await decodeDraftLink(hash.replace('v1', 'v2'))).toMatchObject({
+    expect(decodeDraftLink(hash.replace('v1', 'v2'))).toMatchObject({
       error: expect.stringContaining('newer'),
     });
   });
   it('never throw on random input', async () => {
     await fc.assert(
       fc.asyncProperty(fc.base64String({ maxLength: 200 }), async (randomText) => {
-        expect(await decodeDraftLink(`#h=v1.${randomText.replace(/[+/=]/g, '_')}`)).toHaveProperty('error');
+        expect(decodeDraftLink(`#h=v1.${randomText.replace(/[+/=]/g, '_')}`)).toHaveProperty('error');
       }),
       { numRuns: 200 },
     );
