@@ -112,9 +112,8 @@ export function FailureSlider({ run, system }: SettingsProps) {
 }
 
 export function Settings(props: SettingsProps) {
-  const { scenario, variant, knobs, extraKnobs } = props.system;
+  const { scenario, variant, knobs } = props.system;
   const seed = bindSetting(props.run, { id: SEED_SETTING, default: variant?.seed ?? scenario.seed });
-  const params = extraKnobs.filter(({ bind }) => 'param' in bind);
   return (
     <>
       <RestartHint />
@@ -130,11 +129,6 @@ export function Settings(props: SettingsProps) {
         <Disclosure summary="Single links">
           <LinkFields {...props} />
         </Disclosure>
-        {params.length > 0 && (
-          <Disclosure summary="All parameters of the protocol">
-            <KnobFields {...props} knobs={params} />
-          </Disclosure>
-        )}
       </div>
     </>
   );
