@@ -40,7 +40,7 @@ for (const colorScheme of ['light', 'dark'] as const)
     }) => {
       await page.goto('course/');
       await waitForPage(page);
-      await page.locator('#core > li').evaluateAll((cards) => {
+      await page.locator('#essentials > li').evaluateAll((cards) => {
         for (const card of cards) card.setAttribute('data-suggested', 'true');
       });
       expect(await listLowContrast(page)).toEqual([]);

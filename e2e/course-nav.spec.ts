@@ -5,7 +5,7 @@ import { expect, type Page, test } from './support/fixtures';
 import { puzzleSlider } from './support/frame';
 import { startIsolatedSite } from './support/isolated-site';
 import { openArticle } from './support/lesson-puzzles';
-import { coreSlugs, lessonSlugs } from './support/lesson-slugs';
+import { essentialSlugs, lessonSlugs } from './support/lesson-slugs';
 import { selectTheme, themes } from './support/themes';
 
 const navLink = (page: Page, name: string) => page.getByRole('link', { name: new RegExp(`^${name}:`) });
@@ -38,7 +38,7 @@ test('Next follows the chosen path', async ({ page }) => {
   await openLesson(page, 'latency-is-zero');
   await navLink(page, 'Next').click();
   await expect(page.getByRole('heading', { level: 1 })).toContainText(/bandwidth/i);
-  await button(page, `Switch to the ${coreSlugs.length} essential lessons`).click();
+  await button(page, `Switch to the ${essentialSlugs.length} essential lessons`).click();
   await navLink(page, 'Next').click();
   await expect(page).toHaveURL(/learn\/failover\/$/);
   await navLink(page, 'Next').filter({ hasText: 'CAP' }).click();
@@ -46,20 +46,20 @@ test('Next follows the chosen path', async ({ page }) => {
   await expect(page).toHaveURL(/learn\/linearizability\/$/);
 });
 
-test('the core course ends with what the learner has done, and what to do next', async ({ page, axe }) => {
+test('the essential lessons end with what the learner has done, and what to do next', async ({ page, axe }) => {
   await page.addInitScript(() =>
     localStorage.setItem(
       'faultline.progress.11',
       JSON.stringify({ version: 5, lessons: { neither: { isDone: true } } }),
     ),
   );
-  await openLesson(page, String(coreSlugs.at(-1)));
+  await openLesson(page, String(essentialSlugs.at(-1)));
   await expect(
-    page.getByText(`You have finished 1 of the ${coreSlugs.length} essential lessons.`),
+    page.getByText(`You have finished 1 of the ${essentialSlugs.length} essential lessons.`),
   ).toBeVisible();
   await page.locator('[data-part=lesson-end]').getByRole('link', { name: 'Take the final test' }).click();
   const getLinks = (name: string) => page.getByRole('region', { name }).getByRole('link');
-  await expect(getLinks('Not finished yet')).toHaveCount(coreSlugs.length - 1);
+  await expect(getLinks('Not finished yet')).toHaveCount(essentialSlugs.length - 1);
   await expect(getLinks('What to do next')).toHaveText(['Your system', 'Practice', 'Playground']);
   await axe('the summary');
 });

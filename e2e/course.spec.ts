@@ -2,7 +2,7 @@
 
 import { waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
-import { coreSlugs, lessonSlugs } from './support/lesson-slugs';
+import { essentialSlugs, lessonSlugs } from './support/lesson-slugs';
 
 const LESSON_TILES = 'section[aria-labelledby^=part-] li:has(a[href*="learn/"])';
 
@@ -24,19 +24,19 @@ test('opens only the list that the hash names', async ({ page }) => {
   await expect(page.getByText('Start week 1')).toBeHidden();
 });
 
-test('lists the lessons in order, and marks the core', async ({ page, axe }) => {
+test('lists the lessons in order, and marks the essentials', async ({ page, axe }) => {
   await page.goto('course/');
   await waitForPage(page);
   await axe('the course page');
   const tiles = page.locator(LESSON_TILES);
   const readSlugs = (links: HTMLAnchorElement[]) => links.map(({ pathname }) => pathname.split('/').at(-2));
   expect(await tiles.getByRole('link').evaluateAll(readSlugs)).toEqual(lessonSlugs);
-  const coreTiles = tiles.filter({ has: page.getByText('Essential', { exact: true }) });
-  expect(await coreTiles.getByRole('link').evaluateAll(readSlugs)).toEqual(coreSlugs);
+  const essentialTiles = tiles.filter({ has: page.getByText('Essential', { exact: true }) });
+  expect(await essentialTiles.getByRole('link').evaluateAll(readSlugs)).toEqual(essentialSlugs);
 });
 
 test('keeps the anchors of earlier releases', async ({ page }) => {
-  for (const id of ['more-topics', 'core', 'semester', 'five-topics', 'part-4']) {
+  for (const id of ['more-topics', 'essentials', 'semester', 'five-topics', 'part-4']) {
     await page.goto(`course/#${id}`);
     await expect(page.locator(`#${id}`)).toBeInViewport();
   }

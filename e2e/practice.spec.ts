@@ -1,6 +1,6 @@
-// Practice, Test me, and the final test of the core course.
+// Practice, Test me, and the final test of the essential lessons.
 
-import { core, finalBreaks } from '../lessons/course';
+import { essentials, finalBreaks } from '../lessons/course';
 import { button, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
 
@@ -46,7 +46,7 @@ test('the final test shows all answers on a phone, survives a reload, and names 
   );
   await button(page, 'Continue the test').click();
   await expect(
-    page.getByRole('heading', { name: `Test: 1 of ${core.length - 1 + CASE_COUNT + finalBreaks.length}` }),
+    page.getByRole('heading', { name: `Test: 1 of ${essentials.length - 1 + CASE_COUNT + finalBreaks.length}` }),
   ).toBeVisible();
 });
 
@@ -55,7 +55,7 @@ test('the final test ends with Breaks that have no hints, and can be given up', 
   await page.goto('course/summary/');
   await waitForPage(page);
   await button(page, 'Start the test').click();
-  for (let i = 0; i < core.length + CASE_COUNT; i++) await button(page, 'Skip').press('Enter');
+  for (let i = 0; i < essentials.length + CASE_COUNT; i++) await button(page, 'Skip').press('Enter');
   for (const _ of finalBreaks) {
     await expect(button(page, 'Give up')).toBeInViewport({ ratio: 1 });
     await expect(button(page, 'Hint')).toHaveCount(0);

@@ -1,5 +1,5 @@
 /**
- * The course's parts and their lessons, in reading order, and which of them form the core course. Each slug names a
+ * The course's parts and their lessons, in reading order, and which of them are essential. Each slug names a
  * folder beside this file. Lesson numbers, navigation and the weeks of a semester are derived from it. It can't
  * import anything.
  */
@@ -106,7 +106,7 @@ export const parts = [
 ];
 
 /** The lessons that the final test covers. A learner may skip the others, so none of these may rely on one. */
-export const core = [
+export const essentials = [
   'neither',
   'network-is-reliable',
   'latency-is-zero',
@@ -126,5 +126,5 @@ export const core = [
   'starting-small',
 ];
 
-/** The Breaks that end the core's final test, as puzzle ids. No lesson or list shows them. */
+/** The Breaks that end the final test, as puzzle ids. No lesson or list shows them. */
 export const finalBreaks = ['lamp-back-on', 'forget-the-parcel'];

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { cross } from 'd3-array';
-import { core, parts } from '../../lessons/course';
+import { essentials, parts } from '../../lessons/course';
 import { listPlacedIds } from '../../src/course/puzzles/placed-puzzles';
 import { sample } from '../../src/engine/sim/testing/sample.fixture';
 
@@ -18,8 +18,8 @@ export const sampleLessonVariants = <Variant>(variants: readonly Variant[], stri
 export const listArticlePuzzleIds = (slug: string): readonly string[] =>
   listPlacedIds(readFileSync(new URL(`../../lessons/${slug}/lesson.mdx`, import.meta.url), 'utf8'));
 
-/** The slugs of the core course, in order. */
-export const coreSlugs = lessonSlugs.filter((slug) => core.includes(slug));
+/** The slugs of the essential lessons, in order. */
+export const essentialSlugs = lessonSlugs.filter((slug) => essentials.includes(slug));
 
 /**
  * The lessons for checks that hardly depend on the lesson: one for each kind of frame, or the one that

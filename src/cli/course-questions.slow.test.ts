@@ -16,7 +16,7 @@ it.each(scores)(
   },
 );
 
-it.each(readCourse(projectRoot).core)(
+it.each(readCourse(projectRoot).essentials)(
   'gives the essential lesson %s five questions, and one for the final test',
   (slug) => {
     const { quiz, finalQuestion } = lessonData.parse(lessons.find((lesson) => lesson.slug === slug)?.data);

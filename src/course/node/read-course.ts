@@ -17,7 +17,7 @@ const courseModule = z.object({
     }),
   ),
   /** Defaults to all lessons. */
-  core: z.optional(z.array(z.string())),
+  essentials: z.optional(z.array(z.string())),
   finalBreaks: z.optional(z.array(z.string())),
 });
 
@@ -26,8 +26,8 @@ interface Course {
   readonly parts: z.infer<typeof courseModule>['parts'];
   /** All slugs in reading order. */
   readonly slugs: readonly string[];
-  /** The slugs of the core course, in reading order. */
-  readonly core: readonly string[];
+  /** The slugs of the essential lessons, in reading order. */
+  readonly essentials: readonly string[];
   /** The ids of the puzzles that only the final test sets. */
   readonly finalBreaks: readonly string[];
 }
@@ -43,7 +43,7 @@ export function readCourse(root: string): Course {
   const file = evaluateCourseFile(root);
   const parts = file.parts.filter(({ lessons }) => lessons.length > 0);
   const slugs = parts.flatMap(({ lessons }) => lessons);
-  const core = slugs.filter((slug) => file.core?.includes(slug) ?? true);
+  const essentials = slugs.filter((slug) => file.essentials?.includes(slug) ?? true);
   const folders = readdirSync(join(root, 'lessons'), { withFileTypes: true })
     .filter((entry) => entry.isDirectory() && !entry.name.startsWith('.'))
     .map(({ name }) => name)
@@ -58,12 +58,12 @@ export function readCourse(root: string): Course {
     ...folders
       .filter((folder) => !slugs.includes(folder))
       .map((folder) => `lessons/${folder} is missing from ${COURSE_FILE}. Add '${folder}' to a part.`),
-    ...(file.core ?? [])
+    ...(file.essentials ?? [])
       .filter((slug) => !slugs.includes(slug))
-      .map((slug) => `${COURSE_FILE} has '${slug}' in \`core\`, but in no part.`),
+      .map((slug) => `${COURSE_FILE} has '${slug}' in \`essentials\`, but in no part.`),
   ];
   if (problems.length > 0) throw new CourseError(problems.join('\n'));
-  return { parts, slugs, core, finalBreaks: file.finalBreaks ?? [] };
+  return { parts, slugs, essentials, finalBreaks: file.finalBreaks ?? [] };
 }
 
 /** Evaluates the file on each call. Node would cache an import, and the dev server must see every edit. */

@@ -9,9 +9,9 @@ import { listPlacedIds } from './placed-puzzles';
 
 /** A learner can tap through this many defences without thinking. */
 const MAX_MENU_DEFENCES = 5;
-const { slugs, core } = readCourse('.');
+const { slugs, essentials } = readCourse('.');
 
-test.each(core)('the core lesson %s has at most one menu', async (slug) => {
+test.each(essentials)('the essential lesson %s has at most one menu', async (slug) => {
   const menus = (await loadCoursePuzzles([slug])).flatMap(({ puzzle }) =>
     puzzle.kind === 'defend' && !puzzle.isDilemma && listDefences(puzzle).length <= MAX_MENU_DEFENCES
       ? puzzle.id
@@ -20,7 +20,7 @@ test.each(core)('the core lesson %s has at most one menu', async (slug) => {
   expect(menus.slice(1)).toEqual([]);
 });
 
-test.each(core)('the core lesson %s has at most four puzzles before its recap', (slug) => {
+test.each(essentials)('the essential lesson %s has at most four puzzles before its recap', (slug) => {
   const [mainPath = ''] = readFileSync(`lessons/${slug}/lesson.mdx`, 'utf8').split('<Recap');
   expect(listPlacedIds(mainPath).length).toBeLessThanOrEqual(4);
 });

@@ -7,9 +7,9 @@ import { createReportUrl } from '#/web/pages/lesson/create-report-url';
 const readme = readFileSync('README.md', 'utf8');
 
 test('counts the lessons as the course does', () => {
-  const { slugs, core } = readCourse('.');
-  expect(readme).toContain(`the ${core.length} essential lessons`);
-  expect(readme).toContain(`The other ${slugs.length - core.length} lessons`);
+  const { slugs, essentials } = readCourse('.');
+  expect(readme).toContain(`the ${essentials.length} essential lessons`);
+  expect(readme).toContain(`The other ${slugs.length - essentials.length} lessons`);
 });
 
 test('promises only the lesson’s name in the report of a mistake', () => {

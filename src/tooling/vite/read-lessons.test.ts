@@ -89,15 +89,15 @@ describe('readLessons', () => {
     expect(listLessons('cap')).toEqual(['2 cap']);
   });
 
-  it('numbers all lessons, and marks those of the core', () => {
+  it('numbers all lessons, and marks those of the essentials', () => {
     for (const slug of 'abc') writeLesson(slug);
     const parts = [
       { title: 'One', lessons: ['a', 'b'] },
       { title: 'Two', lessons: ['c'] },
     ];
-    const source = `export const parts = ${JSON.stringify(parts)}; export const core = ['c', 'a'];`;
+    const source = `export const parts = ${JSON.stringify(parts)}; export const essentials = ['c', 'a'];`;
     writeFileSync(join(root, 'lessons/course.ts'), source);
-    expect(readLessons(root).map(({ number, isCore }) => `${number} ${isCore}`)).toEqual([
+    expect(readLessons(root).map(({ number, isEssential }) => `${number} ${isEssential}`)).toEqual([
       '1 true',
       '2 false',
       '3 true',

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { getQuestionState } from '#/course/grading/question-state';
 import { neitherLesson } from '#/course/neither-lesson.fixture';
 import type { Question } from '#/course/schema/quiz';
-import { coreLessons } from '#/web/pages/course/course-outline';
+import { essentialLessons } from '#/web/pages/course/course-outline';
 import { getStanding } from '#/web/pages/lesson/quiz/quiz-turns';
 import { getLessonProgress } from '#/web/progress/progress';
 import { saveResponses } from '#/web/progress/question-progress';
@@ -134,7 +134,7 @@ test('the final test records an answer, and then goes on with the other lessons'
 test('the final test asks two generated cases, which outlast a reload, and records a first attempt once', async () => {
   await openSite('/course/summary/');
   act(() => {
-    for (const { slug } of coreLessons)
+    for (const { slug } of essentialLessons)
       getProgressStore().addPracticeAnswer(`${slug}/q`, {
         mode: 'final-test',
         testVersion: 2,
@@ -174,7 +174,7 @@ test('a hint still counts after Stop and a new start, but not after its question
 test('the hint of an exercise in the final test counts for its next case', async () => {
   await openSite('/course/summary/');
   act(() => {
-    for (const { slug } of coreLessons)
+    for (const { slug } of essentialLessons)
       getProgressStore().addPracticeAnswer(`${slug}/q`, {
         mode: 'final-test',
         testVersion: 2,

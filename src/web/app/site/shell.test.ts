@@ -42,7 +42,7 @@ test('explains the address of a lesson or a puzzle that doesn’t exist', async 
 test('the course page counts finished lessons, and leads to the next', async () => {
   await openSite('/course/');
   const readLengths = () =>
-    [...document.querySelectorAll('#core li > a')].slice(1).map((link) => link.getAttribute('href'));
+    [...document.querySelectorAll('#essentials li > a')].slice(1).map((link) => link.getAttribute('href'));
   expect(readLengths()).toEqual(['../learn/neither/', '../learn/neither/']);
   finishLesson('neither');
   expect(readMain()).toMatch(/\D1 of \d+ done/);

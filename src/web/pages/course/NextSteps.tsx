@@ -17,7 +17,7 @@ import {
 } from '#/web/progress';
 import { hrefTo, useRouteContext } from '#/web/router';
 import { ArrowRightIcon, ButtonLink, cx } from '#/web/ui';
-import { listCoreResults } from './core-results';
+import { listEssentialResults } from './essential-results';
 import { findLessonToContinue } from './course-outline';
 import styles from './NextSteps.module.css';
 import { getLessonDrawing, Thumbnail } from './Thumbnail';
@@ -35,9 +35,9 @@ function describeStart(slug: string, progress: Progress): { reason: string; acti
   }
 }
 
-/** Returns the first card's content: the final test once only that is left of the core, or else a lesson. */
+/** Returns the first card's content: the final test once only that is left of the essentials, or else a lesson. */
 function describeNextStep(progress: Progress) {
-  const results = listCoreResults(progress);
+  const results = listEssentialResults(progress);
   if (results.every(({ isFinished }) => isFinished) && !results.some(({ test }) => test))
     return {
       to: '/course/summary/',

@@ -15,7 +15,7 @@ import type { GlossaryEntry } from '#/web/pages/glossary/glossary-entries';
 import { emptyProgress, useAllProgress, useLessonStatus } from '#/web/progress';
 import { isPlainClick, Link, useRouteContext } from '#/web/router';
 import { cx, Dialog, SearchIcon, Status, VisuallyHidden } from '#/web/ui';
-import { CoreBadge } from './CoreBadge';
+import { EssentialBadge } from './EssentialBadge';
 import { countDone, formatDone } from './course-outline';
 import { LessonStatusIcon } from './LessonStatusIcon';
 import styles from './OutlineDialog.module.css';
@@ -291,7 +291,7 @@ function LessonRow({
         <span className={styles.number}>{lesson.number}</span>
         <span className={styles.name}>
           <b>
-            {lesson.term} {lesson.isCore && !match && <CoreBadge />}
+            {lesson.term} {lesson.isEssential && !match && <EssentialBadge />}
           </b>{' '}
           <span>{lesson.title}</span>
         </span>

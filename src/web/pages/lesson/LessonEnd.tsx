@@ -5,7 +5,7 @@ import type { ExampleId } from '#/course/system/examples';
 import {
   type CoursePath,
   choosePath,
-  coreLessons,
+  essentialLessons,
   countDone,
   fallaciesTopic,
   findNeighbours,
@@ -64,19 +64,19 @@ function LessonsBar({ among }: { among: readonly ListedLesson[] }) {
   return <StatusBar statuses={among.map(({ slug }) => getLessonStatus(getLessonProgress(progress, slug)))} />;
 }
 
-/** Says how far the learner has come, at the end of the last core lesson. */
-function EndOfCore() {
-  const doneCount = countDone(coreLessons, useAllProgress() ?? emptyProgress);
-  const share = doneCount === coreLessons.length ? 'all' : `${doneCount} of the`;
+/** Says how far the learner has come, at the end of the last essential lesson. */
+function EndOfEssentials() {
+  const doneCount = countDone(essentialLessons, useAllProgress() ?? emptyProgress);
+  const share = doneCount === essentialLessons.length ? 'all' : `${doneCount} of the`;
   return (
-    <div className={styles.end} data-part="end-of-core">
+    <div className={styles.end} data-part="end-of-essentials">
       <b>This was the last essential lesson</b>
       <p>
         The course began with one lost message, and a browser that couldn’t tell whether it had paid. Now you
         can make your own calls safe, one at a time.{' '}
-        {`You have finished ${share} ${coreLessons.length} essential lessons.`}
+        {`You have finished ${share} ${essentialLessons.length} essential lessons.`}
       </p>
-      <LessonsBar among={coreLessons} />
+      <LessonsBar among={essentialLessons} />
     </div>
   );
 }
@@ -95,11 +95,11 @@ function toLessonStep(lesson: ListedLesson, noun: string, among: readonly Listed
 
 /** Both paths end in the final test. In the whole course, the incidents follow the last fallacy. */
 function findNextStep(lesson: ListedLesson, path: CoursePath): NextStep {
-  const { next, nextCore } = findNeighbours(lesson);
+  const { next, nextEssential } = findNeighbours(lesson);
   const finalTest = { to: FINAL_TEST_URL, title: 'Take the final test' };
   if (path === 'essential')
-    return nextCore
-      ? toLessonStep(nextCore, 'essential lesson', coreLessons)
+    return nextEssential
+      ? toLessonStep(nextEssential, 'essential lesson', essentialLessons)
       : { ...finalTest, kicker: 'The end of the essential lessons' };
   if (lesson.slug === fallaciesTopic?.lessons.at(-1)?.slug) {
     const { title, description } = sitePages.incidents;
@@ -135,7 +135,7 @@ function PathSwitch({ path }: { path: CoursePath }) {
     >
       {isEssential
         ? `Switch to all ${lessons.length} lessons`
-        : `Switch to the ${coreLessons.length} essential lessons`}
+        : `Switch to the ${essentialLessons.length} essential lessons`}
     </button>
   );
 }
@@ -181,7 +181,7 @@ export function LessonEnd({ frontMatter }: { frontMatter: ListedLesson }) {
         {doPathsPart && <PathSwitch path={path} />}
       </div>
       <SystemLink slug={frontMatter.slug} />
-      {frontMatter.slug === coreLessons.at(-1)?.slug && <EndOfCore />}
+      {frontMatter.slug === essentialLessons.at(-1)?.slug && <EndOfEssentials />}
       {isDone && <SaveFileOffer />}
     </div>
   );

@@ -37,7 +37,7 @@ export interface ListedLesson {
   slug: string;
   /** The position in the course, from 1. */
   number: number;
-  isCore: boolean;
+  isEssential: boolean;
   /** The subtitle. */
   title: string;
   /** The technical term that the lesson teaches: its heading and page title. */

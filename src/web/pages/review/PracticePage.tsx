@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from 'react';
 import { DRILLS, getDrillPath } from '#/course/drills/drills';
-import { listCoreResults } from '#/web/pages/course/core-results';
+import { listEssentialResults } from '#/web/pages/course/essential-results';
 import { summarizeIncidents } from '#/web/pages/incidents/IncidentsTile';
 import { PuzzleList } from '#/web/pages/puzzles/PuzzleList';
 import { emptyProgress, type Progress, useAllProgress } from '#/web/progress';
@@ -68,7 +68,7 @@ function Exercises({ progress }: { progress: Progress }) {
 }
 
 function FinalTestLink({ progress }: { progress: Progress }) {
-  const score = countResults(listCoreResults(progress).map(({ test }) => test?.result ?? null));
+  const score = countResults(listEssentialResults(progress).map(({ test }) => test?.result ?? null));
   return (
     <p className={styles.finalTest}>
       <Link to="/course/summary/">Open the final test</Link>

@@ -1,11 +1,11 @@
-/** A learner on the core course skips the other lessons, so no core lesson may rely on one. */
+/** A learner may skip the other lessons, so no essential lesson may rely on one. */
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { readLessons } from './read-lessons';
 
 const lessons = readLessons('.');
-const deeperLessons = lessons.filter(({ isCore }) => !isCore);
+const deeperLessons = lessons.filter(({ isEssential }) => !isEssential);
 
 /** Glossary terms that a reader understands in their everyday sense. */
 const EVERYDAY_WORDS = [
@@ -32,7 +32,7 @@ const readText = (folder: string): string =>
     .replace(/^---[\s\S]*?\n---/, '')
     .replace(/<(InProduction|Limitations|Sources)>[\s\S]*?<\/\1>|^#.*/gm, '');
 
-describe.each(lessons.filter(({ isCore }) => isCore))('the core lesson $slug', ({ folder }) => {
+describe.each(lessons.filter(({ isEssential }) => isEssential))('the essential lesson $slug', ({ folder }) => {
   const text = readText(folder);
 
   it('opens without a link to a deeper lesson', () => {

@@ -1,5 +1,5 @@
-/** What each core lesson's question in the final test checks, by slug. Each line completes "You can now…". */
-export const coreSkills: Readonly<Record<string, string>> = {
+/** What each essential lesson's question in the final test checks, by slug. Each line completes "You can now…". */
+export const essentialSkills: Readonly<Record<string, string>> = {
   neither: 'Tell what may have happened after a timeout',
   'network-is-reliable': 'Resend a lost message without repeating its effect',
   'latency-is-zero': 'Find the round trips that make a page slow',

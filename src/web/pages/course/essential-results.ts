@@ -1,4 +1,4 @@
-/** Where a learner stands in the core course, and how the ending says so. */
+/** Where a learner stands in the essential lessons, and how the ending says so. */
 import type { ListedPuzzle } from 'virtual:lesson-puzzle-index';
 import type { ListedLesson } from 'virtual:lessons';
 import { formatCount, formatList } from '#/engine/text';
@@ -11,7 +11,7 @@ import { formatLocalDate } from '#/web/progress/timestamps';
 import type { CaseResult } from './case-results';
 import { getTestContents } from './test-contents';
 
-export interface CoreResult extends ListedLesson {
+export interface EssentialResult extends ListedLesson {
   readonly isFinished: boolean;
   /** The answer that counts in the final test, if any. */
   readonly test:
@@ -19,7 +19,7 @@ export interface CoreResult extends ListedLesson {
     | undefined;
 }
 
-export function listCoreResults(progress: Progress): CoreResult[] {
+export function listEssentialResults(progress: Progress): EssentialResult[] {
   const finished = listFinished(progress);
   return getTestContents(progress).lessons.map((lesson) => ({
     ...lesson,
@@ -28,7 +28,7 @@ export function listCoreResults(progress: Progress): CoreResult[] {
   }));
 }
 
-export const isPassed = ({ test }: CoreResult | CaseResult): boolean => test?.result === 'right';
+export const isPassed = ({ test }: EssentialResult | CaseResult): boolean => test?.result === 'right';
 
 export interface BreakResult {
   readonly puzzle: ListedPuzzle;
@@ -49,7 +49,7 @@ export const listBreakResults = (progress: Progress, nowMs: number): BreakResult
 
 /** Returns what the test asks next: all that has no result, and once there is none of that, what is to revisit. */
 export function planTest(
-  results: readonly CoreResult[],
+  results: readonly EssentialResult[],
   cases: readonly CaseResult[],
   breaks: readonly BreakResult[],
 ) {
@@ -77,7 +77,7 @@ const formatCounts = (counts: Readonly<Record<string, number>>): string =>
 const formatRetakes = (count: number): string => (count > 0 ? `, ${count} of them on a later try` : '');
 
 /** Returns a sentence on the questions or cases that have been answered, or false if there are none. */
-function formatScore(results: readonly (CoreResult | CaseResult)[], noun: string): string | false {
+function formatScore(results: readonly (EssentialResult | CaseResult)[], noun: string): string | false {
   const tested = results.filter(({ test }) => test).length;
   const passed = results.filter(isPassed);
   const retakes = passed.filter(({ test }) => test?.isRetake).length;
@@ -89,7 +89,7 @@ function formatScore(results: readonly (CoreResult | CaseResult)[], noun: string
 
 /** Returns the ending's heading, its first paragraph, and the label of the test's button, if anything is left to ask. */
 export function describeResults(
-  results: readonly CoreResult[],
+  results: readonly EssentialResult[],
   cases: readonly CaseResult[],
   breaks: readonly BreakResult[],
 ): {
@@ -100,7 +100,7 @@ export function describeResults(
   const total = results.length;
   const tested = [...results, ...cases].filter(({ test }) => test).length;
   // The earlier test has lessons that are no longer essential, and lacks some that are.
-  const isFinished = results.every((result) => result.isFinished && result.isCore);
+  const isFinished = results.every((result) => result.isFinished && result.isEssential);
   const played = breaks.filter(({ mark }) => mark !== 'open');
   const solved = breaks.filter(({ mark }) => mark === 'unaided');
   if (tested + played.length === 0)

@@ -12,11 +12,11 @@ import { parseProgress } from '#/web/progress/parse-progress';
 import { emptyPuzzleProgress } from '#/web/progress/puzzle-progress';
 import { readReleaseFiles } from '../releases/releases.fixture';
 import { listCaseResults } from './case-results';
-import { describeResults, listBreakResults, listCoreResults, planTest } from './core-results';
-import { coreSkills } from './core-skills';
-import { coreLessons } from './course-outline';
+import { describeResults, listBreakResults, listEssentialResults, planTest } from './essential-results';
+import { essentialSkills } from './essential-skills';
+import { essentialLessons } from './course-outline';
 
-const slugs = coreLessons.map(({ slug }) => slug);
+const slugs = essentialLessons.map(({ slug }) => slug);
 const right: PracticeAnswer = { answeredAtMs: 2, mode: 'final-test', isCorrect: true };
 const tick: Credit = { mark: 'unaided', aidedOn: null };
 const wrong = { ...right, answeredAtMs: 1, isCorrect: false };
@@ -38,7 +38,7 @@ function getEnding(
       ...caseAnswers,
     },
   };
-  const results = listCoreResults(progress);
+  const results = listEssentialResults(progress);
   const cases = listCaseResults(progress);
   const puzzles = Object.fromEntries(
     finalBreaks.map(({ id }, i) => [id, { ...emptyPuzzleProgress, credit: i === 0 ? firstBreak : tick }]),
@@ -55,11 +55,11 @@ assert(parsed.ok);
 const earlierPass = parsed.progress;
 
 const describeProgress = (progress: Progress) =>
-  describeResults(listCoreResults(progress), listCaseResults(progress), listBreakResults(progress, 0));
+  describeResults(listEssentialResults(progress), listCaseResults(progress), listBreakResults(progress, 0));
 
 it('names a skill for each lesson of the test, and of the earlier test', () => {
-  const earlierSlugs = listCoreResults(earlierPass).map(({ slug }) => slug);
-  expect(new Set(Object.keys(coreSkills))).toEqual(new Set([...slugs, ...earlierSlugs]));
+  const earlierSlugs = listEssentialResults(earlierPass).map(({ slug }) => slug);
+  expect(new Set(Object.keys(essentialSkills))).toEqual(new Set([...slugs, ...earlierSlugs]));
 });
 
 it('keeps the pass and the score of a test that ended with Raft', () => {
@@ -83,7 +83,7 @@ it('gives Raft’s lesson the Break that ended the earlier test, with its credit
   expect([puzzle.lesson, getPuzzleMark(earlierPass, puzzle)]).toEqual(['raft-log', 'unaided']);
 });
 
-it('ends with Breaks of core lessons', () => {
+it('ends with Breaks of essential lessons', () => {
   expect(finalBreaks.filter(({ lesson }) => !slugs.includes(lesson))).toEqual([]);
 });
 
