@@ -46,7 +46,10 @@ test('Next follows the chosen path', async ({ page }) => {
   await expect(page).toHaveURL(/learn\/linearizability\/$/);
 });
 
-test('the essential lessons end with what the learner has done, and what to do next', async ({ page, axe }) => {
+test('the essential lessons end with what the learner has done, and what to do next', async ({
+  page,
+  axe,
+}) => {
   await page.addInitScript(() =>
     localStorage.setItem(
       'faultline.progress.11',

@@ -46,7 +46,9 @@ test('the final test shows all answers on a phone, survives a reload, and names 
   );
   await button(page, 'Continue the test').click();
   await expect(
-    page.getByRole('heading', { name: `Test: 1 of ${essentials.length - 1 + CASE_COUNT + finalBreaks.length}` }),
+    page.getByRole('heading', {
+      name: `Test: 1 of ${essentials.length - 1 + CASE_COUNT + finalBreaks.length}`,
+    }),
   ).toBeVisible();
 });
 

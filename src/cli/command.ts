@@ -4,6 +4,7 @@ import { resolve } from 'node:path';
 import process from 'node:process';
 import { type Command, CommanderError, InvalidArgumentError, Option } from 'commander';
 import type { RawContent } from '#/course/parse-content';
+import { getErrorMessage } from '#/engine/text';
 
 export const ExitCode = {
   ok: 0,
@@ -60,9 +61,6 @@ export class UsageError extends Error {}
 
 /** `npm run` changes to the project's root, but paths are meant from where it was started. */
 export const resolveUserPath = (path: string) => resolve(process.env.INIT_CWD ?? '.', path);
-
-export const getErrorMessage = (error: unknown): string =>
-  error instanceof Error ? error.message : String(error);
 
 /** Runs `action` and rethrows any error as a UsageError. For library calls that validate the user's input. */
 export function withUsageErrors<T>(action: () => T): T {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
+import { loadRawContent, projectRoot } from '#/course/node/load-content';
 import { readCourse } from '#/course/node/read-course';
 import { lessonData } from '#/course/schema/lesson';
 import { scoreLessons } from '#/course/verify/score-lessons';
-import { loadRawContent, projectRoot } from './load-content';
 
 const MAX_ADVANTAGE = 0.15;
 

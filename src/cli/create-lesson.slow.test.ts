@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { verifyPictureGolden } from '#/course/node/golden/picture-golden';
+import { loadRawContent, projectRoot } from '#/course/node/load-content';
 import { COURSE_FILE, readCourse } from '#/course/node/read-course';
 import type { ItemResult } from '#/course/verify/verification-result';
 import { createLesson } from './create-lesson';
-import { loadRawContent, projectRoot } from './load-content';
 import { runCli } from './run-cli';
 
 const COURSE = `export const parts = [

@@ -3,8 +3,10 @@ import { dirname, join } from 'node:path';
 import { Command } from 'commander';
 import { recordPictureGolden } from '#/course/node/golden/picture-golden';
 import { recordPuzzleGolden } from '#/course/node/golden/puzzle-golden';
+import { loadLesson } from '#/course/node/load-content';
 import { COURSE_FILE, readCourse } from '#/course/node/read-course';
 import { getSolutionsPath, readPuzzles } from '#/course/node/read-puzzles';
+import { verifyRawLesson } from '#/course/node/verify-lesson';
 import { auditBreak, type CasePlays } from '#/course/puzzles/audit-break';
 import { auditLive } from '#/course/puzzles/audit-live';
 import { computeSolution } from '#/course/puzzles/compute-solution';
@@ -12,8 +14,6 @@ import type { Solution } from '#/course/puzzles/solution';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { UsageError, withUsageErrors } from './command';
 import { renderLessonFiles } from './lesson-template';
-import { loadLesson } from './load-content';
-import { verifyRawLesson } from './verify-lesson';
 
 const MAX_NAME_LENGTH = 40;
 /** Leaves room for the numbers in the ids of its puzzles. */

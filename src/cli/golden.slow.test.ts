@@ -6,6 +6,7 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { loadRawContent } from '#/course/node/load-content';
 import { parseContent } from '#/course/parse-content';
 import { formatStatus, prefixRepair } from '#/engine/results/format-result';
 import { judgeWithRepair } from '#/engine/results/judge-with-repair';
@@ -18,7 +19,6 @@ import { createPayload } from '#/engine/share-links/payload';
 import { type Command, formatDigest, nodeId, Recording } from '#/engine/sim';
 import { isQuickRun } from '#/engine/sim/testing/sample.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';
-import { loadRawContent } from './load-content';
 
 const EVENTS_BETWEEN_FAULTS = 15;
 const MAX_TIME_US = 60_000_000;

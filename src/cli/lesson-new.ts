@@ -1,9 +1,9 @@
 /** Entry point of `npm run lesson:new`. */
 
 import process from 'node:process';
+import { projectRoot } from '#/course/node/load-content';
 import { ExitCode, getCommanderExitCode, UsageError } from './command';
 import { createLesson } from './create-lesson';
-import { projectRoot } from './load-content';
 
 try {
   const slug = await createLesson(projectRoot, process.argv.slice(2));

@@ -1,4 +1,6 @@
 import { Command, InvalidArgumentError } from 'commander';
+import { CourseError } from '#/course/node/course-error';
+import { getErrorMessage } from '#/engine/text';
 import { escapeInvisible } from '#/engine/text-input/escape-invisible';
 import {
   type CommandEntry,
@@ -6,7 +8,6 @@ import {
   type Environment,
   ExitCode,
   getCommanderExitCode,
-  getErrorMessage,
   UsageError,
 } from './command';
 import { readTextFile } from './read-text-file';
@@ -39,7 +40,8 @@ Exit codes:
   5  the command itself failed`;
 
 const defaultEnvironment: Environment = {
-  loadContent: async (onlySlug) => (await import('./load-content')).loadRawContent(undefined, onlySlug),
+  loadContent: async (onlySlug) =>
+    (await import('#/course/node/load-content')).loadRawContent(undefined, onlySlug),
   readFile: readTextFile,
   useVerificationCache: false,
 };
@@ -112,7 +114,7 @@ export async function runCli(
     await program.parseAsync(argv.length === 0 ? ['--help'] : argv, { from: 'user' });
   } catch (error) {
     const commanderExitCode = getCommanderExitCode(error);
-    const isUsageError = error instanceof UsageError;
+    const isUsageError = error instanceof UsageError || error instanceof CourseError;
     exitCode = commanderExitCode ?? (isUsageError ? ExitCode.invalidInput : ExitCode.internalError);
     if (commanderExitCode === null)
       stderr += `${isUsageError ? '' : 'The run failed: '}${getErrorMessage(error)}\n`;

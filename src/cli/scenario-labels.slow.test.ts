@@ -1,6 +1,7 @@
 /** Types can't tell whether operations and timers have labels, so this runs every scenario. */
 
 import { expect, it } from 'vitest';
+import { loadRawContent } from '#/course/node/load-content';
 import { parseContent } from '#/course/parse-content';
 import { LearnerTrials } from '#/course/results/learner-trials.fixture';
 import { validateScenario } from '#/engine/analysis/validate-scenario';
@@ -8,7 +9,6 @@ import { assertLabelled } from '#/engine/presentation/labels';
 import { buildConfig } from '#/engine/scenario/build-config';
 import { Simulation } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
-import { loadRawContent } from './load-content';
 
 const RANDOM_TRIALS = 5;
 const MAX_EVENTS = 1_000;

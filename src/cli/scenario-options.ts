@@ -6,9 +6,10 @@ import type { ProtocolModule } from '#/engine/contracts';
 import type { Scalar } from '#/engine/scenario/knobs';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { formatSuggestion } from '#/engine/sim';
+import { getErrorMessage } from '#/engine/text';
 import { protocolNames } from '#/protocols';
 import { loadProtocol } from '#/protocols/load-protocol';
-import { type CommandContext, getErrorMessage, parseSwitch, UsageError } from './command';
+import { type CommandContext, parseSwitch, UsageError } from './command';
 
 /** Loads and validates the lessons and scenarios. Invalid ones are left out, with a warning. */
 export async function loadValidContent(

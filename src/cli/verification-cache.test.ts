@@ -56,7 +56,7 @@ describe('createVerificationCache', () => {
   it.each([
     'src/engine/a.ts',
     'src/course/author/script.ts',
-    'src/cli/verify-lesson.ts',
+    'src/course/node/verify-lesson.ts',
     'package-lock.json',
     '.cache/verify/a.json',
   ])('misses after %s changes', (path) => {

@@ -12,12 +12,7 @@ import { verifyOutput } from './output-schemas';
  * that can change a result.
  */
 export const CACHE_KEY_FOLDERS = ['engine', 'protocols', 'course'];
-export const CACHE_KEY_FILES = [
-  'package-lock.json',
-  'src/cli/front-matter.ts',
-  'src/cli/load-content.ts',
-  'src/cli/verify-lesson.ts',
-];
+export const CACHE_KEY_FILES = ['package-lock.json'];
 
 const cacheEntry = z.strictObject({ hash: z.string(), results: verifyOutput });
 

@@ -95,3 +95,6 @@ export function formatNamed(noun: string, ...names: readonly string[]): string {
   const list = formatList(names);
   return /^[A-Z]$/.test(names[0] ?? '') ? `${noun}${names.length > 1 ? 's' : ''} ${list}` : list;
 }
+
+export const getErrorMessage = (error: unknown): string =>
+  error instanceof Error ? error.message : String(error);

@@ -11,7 +11,10 @@ export function loadProtocol(name: string): Promise<ProtocolModule> {
   const cached = cache.get(name);
   if (cached) return cached;
   const load = Object.hasOwn(protocolLoaders, name) ? protocolLoaders[name] : undefined;
-  if (!load) return Promise.reject(new Error(`There is no protocol called ${name}.`));
+  if (!load)
+    return Promise.reject(
+      new Error(`There is no protocol called ${name}. Register it in src/protocols/index.ts.`),
+    );
   const loading = load().then(async (module) =>
     module.history && !module.checkConsistency
       ? (await import('#/engine/results/consistency-checker')).withConsistencyChecker(module)

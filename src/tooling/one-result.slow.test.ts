@@ -1,8 +1,8 @@
 /** A run has one result, wherever it is shown. This is the only layer that may import both the CLI and the player. */
 
 import { describe, expect, it } from 'vitest';
-import { loadRawContent } from '#/cli/load-content';
 import { runCli } from '#/cli/run-cli';
+import { loadRawContent } from '#/course/node/load-content';
 import { PictureRun } from '#/course/pictures/picture-run';
 import { Judge } from '#/course/puzzles/judge';
 import { getLessonScenario } from '#/course/results/lesson-results.fixture';

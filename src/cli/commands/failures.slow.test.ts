@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loadRawContent } from '../load-content';
+import { loadRawContent } from '#/course/node/load-content';
 import { outputSchemas } from '../output-schemas';
 import { runCli } from '../run-cli';
 

@@ -9,11 +9,11 @@ import {
   type FuzzReport,
   getViolatedGuarantees,
 } from '#/engine/analysis/fuzz-report';
+import { getErrorMessage } from '#/engine/text';
 import {
   type ConfigureCommand,
   createShardOption,
   formatTable,
-  getErrorMessage,
   getExitCode,
   integerBetween,
   type Shard,

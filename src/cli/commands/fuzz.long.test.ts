@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { loadRawContent } from '#/course/node/load-content';
 import { parseContent } from '#/course/parse-content';
 import { openLink } from '#/engine/share-links/open';
 import { loadProtocol } from '#/protocols/load-protocol';
-import { loadRawContent } from '../load-content';
 import { outputSchemas } from '../output-schemas';
 import { runCli } from '../run-cli';
 

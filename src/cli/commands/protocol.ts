@@ -1,5 +1,6 @@
 /** `lab protocol`: a reference of the names that scenarios, claims and questions can use with a protocol. */
 
+import { findProtocolReadme } from '#/course/node/load-content';
 import type { ProtocolModule, Spec } from '#/engine/contracts';
 import { getResult } from '#/engine/results/result';
 import { getSpec } from '#/engine/results/snapshot';
@@ -7,7 +8,6 @@ import { simulateFullRun } from '#/engine/runs/full-run';
 import type { Knob, Scenario } from '#/engine/scenario/schema/scenario';
 import { protocolNames } from '#/protocols';
 import { type ConfigureCommand, ExitCode, formatTable, mapValues } from '../command';
-import { findProtocolReadme } from '../load-content';
 import type { JsonOutput } from '../output-schemas';
 import { createNotFoundError, getProtocol, loadValidContent } from '../scenario-options';
 

@@ -7,6 +7,7 @@ import { listArrangements, solveBrief } from '#/course/briefs/solve-brief';
 import { formatBrief } from '#/course/node/golden/format-brief';
 import { formatLive } from '#/course/node/golden/format-puzzle';
 import { readPlays, recordPuzzleGolden } from '#/course/node/golden/puzzle-golden';
+import { projectRoot } from '#/course/node/load-content';
 import { readCourse } from '#/course/node/read-course';
 import { getSolutionsPath, readPuzzles } from '#/course/node/read-puzzles';
 import { auditBreak, type CasePlays, measureRandomPlay } from '#/course/puzzles/audit-break';
@@ -37,7 +38,6 @@ import { canonicalJson, SimulationError } from '#/engine/sim';
 import { formatPercent, formatTime } from '#/engine/text';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { type ConfigureCommand, getExitCode, UsageError } from '../command';
-import { projectRoot } from '../load-content';
 import { createNotFoundError } from '../scenario-options';
 
 interface Report {

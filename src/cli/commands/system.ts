@@ -19,15 +19,8 @@ import {
 } from '#/course/system/stored-systems';
 import type { System } from '#/course/system/system';
 import { computeTable, type Row } from '#/course/system/table';
-import { formatCount } from '#/engine/text';
-import {
-  type ConfigureCommand,
-  formatTable,
-  getErrorMessage,
-  getExitCode,
-  resolveUserPath,
-  UsageError,
-} from '../command';
+import { formatCount, getErrorMessage } from '#/engine/text';
+import { type ConfigureCommand, formatTable, getExitCode, resolveUserPath, UsageError } from '../command';
 import type { JsonOutput } from '../output-schemas';
 
 type RowOutput = JsonOutput<'system'>['rows'][number];

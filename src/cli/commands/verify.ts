@@ -4,6 +4,8 @@ import process from 'node:process';
 import { Option } from 'commander';
 import type { BlindScore } from '#/course/grading/blind-strategies';
 import { recordPictureGolden, verifyPictureGolden } from '#/course/node/golden/picture-golden';
+import { projectRoot } from '#/course/node/load-content';
+import { verifyRawLesson } from '#/course/node/verify-lesson';
 import type { RawLesson } from '#/course/parse-content';
 import { lessonData } from '#/course/schema/lesson';
 import { verifyPuzzleIds } from '#/course/verify/lesson-puzzles';
@@ -20,10 +22,8 @@ import {
   type Shard,
   selectShard,
 } from '../command';
-import { projectRoot } from '../load-content';
 import { createNotFoundError } from '../scenario-options';
 import { createVerificationCache, disabledCache, type VerificationCache } from '../verification-cache';
-import { verifyRawLesson } from '../verify-lesson';
 
 interface Options {
   readonly shard?: Shard;

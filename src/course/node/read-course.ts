@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { transform } from '@oxc-node/core';
 import * as z from 'zod/mini';
+import { CourseError } from './course-error.ts';
 
 /** The path from the project root. */
 export const COURSE_FILE = 'lessons/course.ts';
@@ -31,9 +32,6 @@ interface Course {
   /** The ids of the puzzles that only the final test sets. */
   readonly finalBreaks: readonly string[];
 }
-
-/** `lessons/course.ts` is invalid, or disagrees with the folders beside it. */
-export class CourseError extends Error {}
 
 /**
  * Reads the parts and the order of the course under the project folder `root`.

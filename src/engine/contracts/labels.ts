@@ -6,11 +6,10 @@
 
 import { type Json, type Observation, type Params, SimulationError } from '#/engine/sim';
 
-/** The keys of `CARD_ICONS` in `ui/card-icons.ts`. */
-export type IconName =
-  | ('user' | 'users' | 'phone' | 'browser' | 'server' | 'database' | 'router' | 'globe' | 'monitor')
-  | ('lock' | 'clock' | 'card' | 'banknote' | 'receipt' | 'pizza' | 'kitchen' | 'dish' | 'camera' | 'mail')
-  | ('store' | 'parcel' | 'warehouse' | 'plane' | 'hotel' | 'car' | 'star' | 'address-book');
+/** Has a key for each icon of a role. `protocols/drawing-names.d.ts` adds them. */
+// biome-ignore lint/suspicious/noEmptyInterface: it is extended by declaration merging.
+export interface Icons {}
+export type IconName = keyof Icons;
 
 export interface LabelContext {
   readonly params: Params;

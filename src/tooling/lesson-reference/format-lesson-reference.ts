@@ -121,7 +121,7 @@ export function formatLessonReference(): string {
         .filter((file) => file.endsWith('.ts'))
         .map((file) => join(folder, file)),
     ),
-    join(SOURCE_ROOT, 'cli/front-matter.ts'),
+    join(SOURCE_ROOT, 'course/node/front-matter.ts'),
   ].map((path) => readFileSync(path, 'utf8'));
   const text = generateSchemaReference(
     sources,

@@ -1,9 +1,9 @@
 /** Prints what pages show of protocols, scenarios, puzzles and questions before they have loaded them, as JSON. */
 
 import { basename, dirname } from 'node:path';
-import { loadRawContent } from '#/cli/load-content';
 import { PREPARED_DARES } from '#/course/dares/prepared-dares';
 import type { Replaceable } from '#/course/grading/successors';
+import { loadRawContent } from '#/course/node/load-content';
 import { parseContent } from '#/course/parse-content';
 import { sortByPlacement } from '#/course/puzzles/placed-puzzles';
 import { rateDifficulty } from '#/course/puzzles/solution';

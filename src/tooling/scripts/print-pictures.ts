@@ -3,8 +3,8 @@
  * Its arguments are a shard's index, from 0, and the number of shards.
  */
 
-import { loadRawContent } from '#/cli/load-content';
-import { verifyRawLesson } from '#/cli/verify-lesson';
+import { loadRawContent } from '#/course/node/load-content';
+import { verifyRawLesson } from '#/course/node/verify-lesson';
 
 const [shardIndex = 0, shardCount = 1] = process.argv.slice(2).map(Number);
 const lessons = (await loadRawContent()).lessons.filter((_, i) => i % shardCount === shardIndex);

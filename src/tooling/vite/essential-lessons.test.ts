@@ -32,25 +32,28 @@ const readText = (folder: string): string =>
     .replace(/^---[\s\S]*?\n---/, '')
     .replace(/<(InProduction|Limitations|Sources)>[\s\S]*?<\/\1>|^#.*/gm, '');
 
-describe.each(lessons.filter(({ isEssential }) => isEssential))('the essential lesson $slug', ({ folder }) => {
-  const text = readText(folder);
+describe.each(lessons.filter(({ isEssential }) => isEssential))(
+  'the essential lesson $slug',
+  ({ folder }) => {
+    const text = readText(folder);
 
-  it('opens without a link to a deeper lesson', () => {
-    const [intro] = /<Opening\b[\s\S]*<\/Opening>/.exec(text) ?? [];
-    expect(intro).toBeDefined();
-    expect(
-      deeperLessons.map(({ slug }) => slug).filter((slug) => intro?.includes(`/learn/${slug}/`)),
-    ).toEqual([]);
-  });
+    it('opens without a link to a deeper lesson', () => {
+      const [intro] = /<Opening\b[\s\S]*<\/Opening>/.exec(text) ?? [];
+      expect(intro).toBeDefined();
+      expect(
+        deeperLessons.map(({ slug }) => slug).filter((slug) => intro?.includes(`/learn/${slug}/`)),
+      ).toEqual([]);
+    });
 
-  it('explains or links each term that a deeper lesson defines', () => {
-    const explained =
-      text.match(/<Term[^>]*>[^<]*|\[[^\]]*\]\([^)]*|(?<!\*)\*[^*\n]+\*(?!\*)/g)?.join('\n') ?? '';
-    const uses = (source: string, term: string) =>
-      new RegExp(`\\b${term.replace(/[+.]/g, '\\$&')}(?:s|y)?\\b`, 'i').test(source);
-    const unexplained = deeperLessons
-      .flatMap(({ terms }) => terms.map(({ term }) => term))
-      .filter((term) => !EVERYDAY_WORDS.includes(term) && uses(text, term) && !uses(explained, term));
-    expect(unexplained).toEqual([]);
-  });
-});
+    it('explains or links each term that a deeper lesson defines', () => {
+      const explained =
+        text.match(/<Term[^>]*>[^<]*|\[[^\]]*\]\([^)]*|(?<!\*)\*[^*\n]+\*(?!\*)/g)?.join('\n') ?? '';
+      const uses = (source: string, term: string) =>
+        new RegExp(`\\b${term.replace(/[+.]/g, '\\$&')}(?:s|y)?\\b`, 'i').test(source);
+      const unexplained = deeperLessons
+        .flatMap(({ terms }) => terms.map(({ term }) => term))
+        .filter((term) => !EVERYDAY_WORDS.includes(term) && uses(text, term) && !uses(explained, term));
+      expect(unexplained).toEqual([]);
+    });
+  },
+);

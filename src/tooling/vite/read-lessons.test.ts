@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { findMainStatement, parseFrontMatter } from '#/cli/front-matter';
+import { findMainStatement, parseFrontMatter } from '#/course/node/front-matter';
 import { parseStatements } from '#/course/statement';
 import { dataFiles, readLessons } from './read-lessons';
 

@@ -25,7 +25,7 @@ export interface Choice {
 export interface ChoiceWords {
   /** Returns what an execution does next: "save Ann’s order". */
   getAction(execution: Execution): string;
-  /** Returns how a user starts or retries: "order a pizza". */
+  /** Returns how a user starts or retries: "send an order". */
   getUserAction(state: State, user: number): string;
 }
 

@@ -23,7 +23,7 @@ function applyEdit(items: readonly HasId[] = [], edit: Edit<HasId> = {}): readon
 }
 
 /**
- * Derives a scenario from a base: `adapt(pizzaPaid, { name: 'keys', knobs: { retries: { default: 3 } } })`.
+ * Derives a scenario from a base: `adapt(payment, { name: 'keys', knobs: { retries: { default: 3 } } })`.
  * Each field of `changes` replaces the one in `base`. The types require any field that `base` lacks.
  * @throws If `changes` updates a node or knob that `base` doesn't have.
  */

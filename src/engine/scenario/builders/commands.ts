@@ -61,7 +61,7 @@ export const set = (param: string, value: number | string | boolean) =>
 
 type Operand = null | boolean | number | string | readonly Operand[] | { readonly [key: string]: Operand };
 
-/** Invokes a client operation on a node: `invoke('kitchen', 'tell', 'door')`. */
+/** Invokes a client operation on a node: `invoke('client', 'write', 'x')`. */
 export const invoke = (node: string, f: string, value?: Operand) =>
   ({ verb: 'invoke', node, op: value === undefined ? { f } : { f, value } }) as const;
 

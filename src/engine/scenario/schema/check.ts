@@ -29,7 +29,7 @@ export const check = z.union([
     /** With `violated`: the kind of harm. */
     harm: z.optional(z.enum(['wrong', 'lost', 'stuck'])),
   }),
-  /** A number that the scenario's spec measures, such as the pizzas baked. */
+  /** A number that the scenario's spec measures, such as the writes that were lost. */
   z.strictObject({
     number: name,
     is: z.optional(z.number()),

@@ -17,8 +17,8 @@ import {
 } from '#/web/progress';
 import { hrefTo, useRouteContext } from '#/web/router';
 import { ArrowRightIcon, ButtonLink, cx } from '#/web/ui';
-import { listEssentialResults } from './essential-results';
 import { findLessonToContinue } from './course-outline';
+import { listEssentialResults } from './essential-results';
 import styles from './NextSteps.module.css';
 import { getLessonDrawing, Thumbnail } from './Thumbnail';
 

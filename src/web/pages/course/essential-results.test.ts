@@ -12,9 +12,9 @@ import { parseProgress } from '#/web/progress/parse-progress';
 import { emptyPuzzleProgress } from '#/web/progress/puzzle-progress';
 import { readReleaseFiles } from '../releases/releases.fixture';
 import { listCaseResults } from './case-results';
+import { essentialLessons } from './course-outline';
 import { describeResults, listBreakResults, listEssentialResults, planTest } from './essential-results';
 import { essentialSkills } from './essential-skills';
-import { essentialLessons } from './course-outline';
 
 const slugs = essentialLessons.map(({ slug }) => slug);
 const right: PracticeAnswer = { answeredAtMs: 2, mode: 'final-test', isCorrect: true };

@@ -5,8 +5,8 @@ import type { ExampleId } from '#/course/system/examples';
 import {
   type CoursePath,
   choosePath,
-  essentialLessons,
   countDone,
+  essentialLessons,
   fallaciesTopic,
   findNeighbours,
   formatDone,

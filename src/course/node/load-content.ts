@@ -7,17 +7,18 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { readCourse } from '#/course/node/read-course';
-import { readPuzzles } from '#/course/node/read-puzzles';
-import type { RawContent, RawLesson } from '#/course/parse-content';
-import { getErrorMessage, UsageError, withUsageErrors } from './command';
+import { getErrorMessage } from '#/engine/text';
+import type { RawContent, RawLesson } from '../parse-content';
+import { CourseError } from './course-error';
+import { readCourse } from './read-course';
+import { readPuzzles } from './read-puzzles';
 
-export const projectRoot = fileURLToPath(new URL('../../', import.meta.url));
+export const projectRoot = fileURLToPath(new URL('../../../', import.meta.url));
 
 /**
  * Imports all lessons and scenarios, without validating them.
  * @param onlySlug Leaves out the other lessons, if the course has this one.
- * @throws {UsageError} If a module fails to load, or `lessons/course.ts` disagrees with the folders.
+ * @throws {CourseError} If a module fails to load, or `lessons/course.ts` disagrees with the folders.
  */
 export async function loadRawContent(root = projectRoot, onlySlug?: string): Promise<RawContent> {
   const scenarios = await loadScenarios(root);
@@ -35,7 +36,7 @@ const listFolders = (path: string): string[] =>
 /** Loads the lessons in course order. */
 async function loadLessons(root: string, onlySlug: string | undefined): Promise<RawContent['lessons']> {
   const lessons: RawLesson[] = [];
-  const { slugs, finalBreaks } = withUsageErrors(() => readCourse(root));
+  const { slugs, finalBreaks } = readCourse(root);
   for (const slug of onlySlug && slugs.includes(onlySlug) ? [onlySlug] : slugs) {
     lessons.push(await loadLesson(root, slug, finalBreaks));
   }
@@ -65,7 +66,7 @@ export async function loadLesson(
     pictures: await importIfPresent('pictures.ts'),
     playground: (await importIfPresent('playground.ts')).default as RawLesson['playground'],
     puzzles: await readPuzzles(root, slug).catch((error: unknown) => {
-      throw new UsageError(
+      throw new CourseError(
         `lessons/${slug}/puzzles.ts or its solutions.json cannot be read: ${getErrorMessage(error)}`,
       );
     }),
@@ -106,8 +107,6 @@ async function importModule(path: string, displayPath: string): Promise<Record<s
   try {
     return (await import(/* @vite-ignore */ pathToFileURL(path).href)) as Record<string, unknown>;
   } catch (error) {
-    throw new UsageError(
-      `${displayPath} cannot be read: ${error instanceof Error ? error.message : String(error)}`,
-    );
+    throw new CourseError(`${displayPath} cannot be read: ${getErrorMessage(error)}`);
   }
 }

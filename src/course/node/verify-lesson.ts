@@ -1,16 +1,16 @@
-/** Verifies one lesson's source files. Changing this file invalidates the verification cache. */
+/** Verifies one lesson's source files. */
 
-import type { RawLesson } from '#/course/parse-content';
-import { parseStatements } from '#/course/statement';
-import { verifyArticle } from '#/course/verify/article';
-import type { ComponentUsage } from '#/course/verify/component-usage';
-import { verifyLesson } from '#/course/verify/lesson';
-import { verifyLessonPuzzles } from '#/course/verify/lesson-puzzles';
-import type { PageOutline } from '#/course/verify/page-components';
-import { failed, type ItemResult } from '#/course/verify/verification-result';
-import { getErrorMessage } from './command';
+import { getErrorMessage } from '#/engine/text';
+import { loadProtocol } from '#/protocols/load-protocol';
+import type { RawLesson } from '../parse-content';
+import { parseStatements } from '../statement';
+import { verifyArticle } from '../verify/article';
+import type { ComponentUsage } from '../verify/component-usage';
+import { verifyLesson } from '../verify/lesson';
+import { verifyLessonPuzzles } from '../verify/lesson-puzzles';
+import type { PageOutline } from '../verify/page-components';
+import { failed, type ItemResult } from '../verify/verification-result';
 import { findMainStatement, parseFrontMatter } from './front-matter';
-import { getProtocol } from './scenario-options';
 
 /**
  * Returns a result for each placeholder, claim, question and puzzle. A lesson that cannot be loaded gets one failure.
@@ -35,7 +35,7 @@ export async function verifyRawLesson(
     } catch (error) {
       results.push({ lesson: slug, kind: 'page', id: 'lesson.mdx', ...failed(getErrorMessage(error)) });
     }
-    const module = await getProtocol(String(scenario?.protocol ?? 'rpc'));
+    const module = await loadProtocol(String(scenario?.protocol ?? 'rpc'));
     results.push(
       ...verifyLesson(slug, data, module, outline, onlyKinds, pictures),
       ...(outline ? verifyArticle(lesson, outline.components) : []),

@@ -2,8 +2,8 @@
 
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { STATEMENT_ANCHOR } from '../course/heading-id.ts';
-import type { ParsedStatement } from '../course/statement.ts';
+import { STATEMENT_ANCHOR } from '../heading-id.ts';
+import type { ParsedStatement } from '../statement.ts';
 
 const nonEmptyText = z.string().trim().min(1);
 

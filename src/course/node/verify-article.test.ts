@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { run } from '#/course/author';
-import { still } from '#/course/author/pictures';
-import type { Playground } from '#/course/playground/playground';
-import type { Puzzle } from '#/course/schema/puzzle';
-import { verifyArticle } from '#/course/verify/article';
+import { run } from '../author';
+import { still } from '../author/pictures';
+import type { Playground } from '../playground/playground';
+import type { Puzzle } from '../schema/puzzle';
+import { verifyArticle } from '../verify/article';
 import { parseOutline } from './verify-lesson';
 
 const STATEMENT = '<Statement>\n\nIt holds.\n\n<Conditions title="If" />\n\n</Statement>';
