@@ -134,3 +134,20 @@ test('a playground works offline once its lesson was opened', async ({ browser }
   await expect(bars(page, 'any', 'unknown').first()).toBeVisible();
   await cleanUp();
 });
+
+test('the header’s Playground switches systems, and leads to the Lab', async ({ page, axe }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const panel = await open(page, 'playground/');
+  await axe('the Playground');
+  await button(page, 'Other systems').click();
+  await page
+    .getByRole('navigation', { name: 'Systems' })
+    .getByRole('link', { name: /PACELC/ })
+    .click();
+  await expect(panel.getByRole('slider', { name: 'Your W' })).toBeInViewport();
+  await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
+  await button(panel, 'More').click();
+  const opening = page.context().waitForEvent('page');
+  await page.getByRole('menuitem', { name: /in the Lab/ }).click();
+  await expect(await opening).toHaveURL(/\/lab\/#scenario=pacelc$/);
+});
