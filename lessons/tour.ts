@@ -132,6 +132,7 @@ export const stops: readonly Stop[] = [
         ],
         still: 'two-restaurants',
       },
+      { kind: 'playground', id: 'four-chats', goal: 'stronger-but-later' },
       { kind: 'puzzle', id: 'choose-a-model', puzzle: 'just-strong-enough' },
     ],
     conclusion: {

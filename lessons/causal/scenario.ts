@@ -29,8 +29,6 @@ export const withBobsPosts = (times: Readonly<Record<string, number>>): Variant 
 
 export const lostQuestion: Variant = { script: [lose(message('Ann', 'Cem', 'post'), 500 * ms)] };
 
-export const causalAndFast: Variant = { knobs: { ...causalDelivery, 'ann-to-cem': 1 } };
-
 export const screenUpdate = (text: string, node = 'Cem') =>
   ({ type: 'persisted', node, key: 'screen', contains: text }) as const;
 export const postDelivery = (text: string, to = 'Cem') =>

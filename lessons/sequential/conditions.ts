@@ -1,4 +1,4 @@
-/** What the puzzles, the timeline and the sandbox ask about a run. */
+/** What the puzzles and the timeline ask about a run. */
 
 import { anyOf, keyMoment, now, run } from '#/course/author';
 
@@ -11,7 +11,7 @@ export const agreeOn = (player: string) => [showsFirst('Oslo', player), showsFir
 export const listsBoth = [now.stores('Oslo', 'screen', 'Ben'), now.stores('Lisbon', 'screen', 'Ann')];
 export const isEmpty = (city: string) => run.has({ type: 'persisted', node: city, key: 'screen' }, 0);
 export const isDown = (city: string) => now.node(city, { status: 'crashed' });
-export const isHolding = now.node('Oslo', { state: { holdback: [{}] } });
+const isHolding = now.node('Oslo', { state: { holdback: [{}] } });
 export const wasHeldBack = anyOf(run.counts('released', 1), isHolding);
 export const hasTwoWinners = run.counts('winners', 2);
 
@@ -25,7 +25,7 @@ export const unfair = { person: 'Ann', mood: 'annoyed', says: 'But I buzzed firs
 
 export const pressIn = (node: string) => ({ type: 'invoked', node }) as const;
 export const arrivalIn = (to: string) => ({ type: 'delivered', kind: 'post', to }) as const;
-export const firstNameIn = (node: string) => ({ type: 'persisted', node, key: 'screen' }) as const;
+const firstNameIn = (node: string) => ({ type: 'persisted', node, key: 'screen' }) as const;
 export const annPressesFirst = run.inOrder(pressIn('Oslo'), pressIn('Lisbon'));
 
 export const screensDisagree = keyMoment(

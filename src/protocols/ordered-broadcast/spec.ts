@@ -443,8 +443,6 @@ export const chatSpec = defineSpec({
     return {
       missingCause,
       orderConflict,
-      /** How many posts were held back, and then shown. */
-      released: findReleases(run).length,
       /** By person: the idea that they take as agreed, or null. */
       plans: Object.fromEntries(view.nodes.map(({ id }) => [id, getPlan(operations, id)])),
       staleReadText:

@@ -1,0 +1,70 @@
+import { definePlayground } from '#/course/author';
+import { dinnerChat } from '#/protocols/ordered-broadcast/running/chats';
+
+export default definePlayground({
+  system: dinnerChat,
+  rows: [
+    {
+      id: 'eventual',
+      label: 'Eventual',
+      rule: 'A server shows a message on arrival, and sorts its chat.',
+      params: { order: 'eventual' },
+    },
+    {
+      id: 'causal',
+      label: 'Causal',
+      rule: 'A server shows a message after all that its writer had seen.',
+      params: { order: 'causal' },
+    },
+    {
+      id: 'sequential',
+      label: 'Sequential',
+      rule: 'Bob’s server puts all messages in order, and passes them on. Cem reads his own copy.',
+      params: { order: 'first is sequencer' },
+    },
+    {
+      id: 'linearizable',
+      label: 'Linearizable',
+      rule: 'Bob’s server has the only copy. Every write and every read goes there.',
+      params: { order: 'one copy' },
+    },
+  ],
+  sliders: ['bob-cem', 'loss'],
+  meters: [
+    { type: 'gauge', gauge: 'anomalies', label: 'anomalies' },
+    { type: 'wait', label: 'wait' },
+    { type: 'answered', label: 'answered' },
+  ],
+  goals: [
+    {
+      id: 'stronger-but-later',
+      text: 'Make Cem miss a saved message in the “Sequential” chat, while even “Eventual” shows it.',
+      hint: 'In “Sequential”, Ann’s messages reach Cem through Bob’s server. Raise the Bob–Cem delay.',
+      conclusion: 'One order doesn’t mean up to date. Only “Linearizable” promises that.',
+      needs: [
+        { row: 'sequential', tag: 'stale' },
+        { row: 'eventual', tag: 'right', isSameRequest: true },
+      ],
+      solution: [{ type: 'set', slider: 'bob-cem', value: 120 }],
+    },
+    {
+      id: 'missing-but-not-stale',
+      text: 'Make Cem miss a message in “Linearizable”, while “Eventual” shows it.',
+      hint: 'Keep Ann’s message away from the only copy: cut her link to Bob.',
+      conclusion: 'That is no anomaly: the chat hadn’t yet told the writer that it was saved.',
+      needs: [
+        { row: 'linearizable', tag: 'unsaved' },
+        { row: 'eventual', tag: 'right', isSameRequest: true },
+      ],
+      solution: [{ type: 'cut', link: 'Ann-Bob' }],
+    },
+    {
+      id: 'collect-all-three',
+      text: 'Collect all three anomalies in “Eventual”. Then compare how many the other chats have shown.',
+      hint: 'Lose about 40 % of the messages, and watch the counts of anomalies.',
+      conclusion: 'Each stronger model forbids one more. The strongest two make users wait.',
+      needs: [{ row: 'eventual', tag: 'all three' }],
+      solution: [{ type: 'set', slider: 'loss', value: 40 }],
+    },
+  ],
+});

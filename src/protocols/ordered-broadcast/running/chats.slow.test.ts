@@ -1,0 +1,462 @@
+import { bisector, group, least, range } from 'd3-array';
+import { describe, expect, it } from 'vitest';
+import type { EndlessRun, KeptOutcome } from '#/engine/running/endless-run';
+import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
+import type { RunningSystem } from '#/engine/running/running-system';
+import { getLinkId } from '#/engine/running/session';
+import { type Claim, checkClaims, parseMs, traceMessages } from '#/engine/running/trace-oracle.fixture';
+import type { Entry, OperationRecord } from '#/engine/sim';
+import { findMissingCause, findOrderConflict, findStaleRead } from '../anomalies';
+import { dinnerChat, quizShow, teamChat } from './chats';
+import type { ChatPost } from './roles';
+
+const SEQUENCER = 'first is sequencer';
+const STORIES = [
+  { system: quizShow, hub: 'Lisbon', harms: ['swapped'], orders: ['arrival', 'numbers only', SEQUENCER] },
+  { system: teamChat, hub: 'Bob', harms: ['early'], orders: ['arrival', 'causal', SEQUENCER] },
+  {
+    system: dinnerChat,
+    hub: 'Bob',
+    harms: ['early', 'swapped', 'stale'],
+    orders: ['eventual', 'causal', SEQUENCER, 'one copy'],
+  },
+];
+const toDesign = (order: string) => ({
+  params: order === 'numbers only' ? { order: SEQUENCER, holdsBack: false } : { order },
+});
+
+function playOffline(system: RunningSystem, orders: readonly string[], gaps: number) {
+  const recording = recordSession(system, orders.map(toDesign));
+  for (const link of system.cuttable.map(getLinkId)) recording.session.apply({ type: 'cut', link });
+  recording.waitGaps(gaps);
+  recording.session.apply({ type: 'repair' });
+  recording.waitGaps(8);
+  return recording;
+}
+
+/** Reads a trace by the posts' texts, which are unique in a short run. Times are entry ids. */
+function readTrace(trace: readonly Entry[], order: string, hub: string) {
+  const messages = traceMessages(trace);
+  const listWrites = (key: string) =>
+    trace.flatMap((entry) =>
+      entry.type === 'persisted' && entry.key === key ? { ...(entry.value as ChatPost), entry } : [],
+    );
+  const [posts, showings] = [listWrites('written'), listWrites('shown')];
+  const servers = trace.flatMap((entry) =>
+    entry.type === 'started' && entry.role === 'screen' ? String(entry.node) : [],
+  );
+  const copies = order === 'one copy' ? [hub] : servers;
+  const shown = new Map(showings.map(({ entry, text }) => [`${entry.node} ${text}`, entry]));
+  const getShownId = (node: string, text: string) => shown.get(`${node} ${text}`)?.id ?? Infinity;
+  const getPost = (text: string) => posts.find((post) => post.text === text) as (typeof posts)[number];
+  const listScreen = (node: string, id = Infinity) =>
+    showings.filter(({ entry }) => entry.node === node && entry.id < id).map(({ text }) => text);
+  const tries = group(
+    messages.flatMap((message) =>
+      ((message.sent.body as { posts?: ChatPost[] }).posts ?? []).map(({ text }) => ({ ...message, text })),
+    ),
+    ({ sent, text }) => `${sent.to} ${text}`,
+  );
+  const listTries = (text: string, node: string) => tries.get(`${node} ${text}`) ?? [];
+  const getArrival = (text: string, node: string) =>
+    least(
+      listTries(text, node).flatMap(({ end }) => (end?.type === 'delivered' ? end : [])),
+      ({ id }) => id,
+    );
+  const getAnswer = ({ author, text }: ChatPost) =>
+    copies.includes(author) ? shown.get(`${author} ${text}`) : getArrival(text, author);
+  const causes = new Map(posts.map(({ text, author, entry }) => [text, listScreen(author, entry.id)]));
+  const isEarly = (node: string, text: string, cause: string) =>
+    Boolean(causes.get(text)?.includes(cause)) && getShownId(node, text) < getShownId(node, cause);
+  /** Returns the first entry in which some server shows `a` while it lacks `b`. */
+  const findFirst = (a: string, b: string) =>
+    Math.min(
+      ...servers.map((node) => (getShownId(node, a) < getShownId(node, b) ? getShownId(node, a) : Infinity)),
+    );
+  const reads = messages.flatMap(({ sent, fate }) => {
+    if (sent.kind !== 'read' || servers.includes(sent.from)) return [];
+    const { call } = sent.body as { call: string };
+    const legs = messages.filter((other) => (other.sent.body as { call?: string }).call === call);
+    const replies = legs.filter((leg) => leg.sent.kind === 'readReply').map((leg) => leg.sent);
+    const answer = replies.find(({ to }) => to === sent.from);
+    const texts = replies[0] ? listScreen(replies[0].from, replies[0].id) : [];
+    const lacking = posts.filter((post) => post.entry.id < sent.id && !texts.includes(post.text));
+    const missed = lacking.filter((post) => Number(getAnswer(post)?.id) < sent.id);
+    return { call, sent, fate, legs, answer, texts, lacking, missed };
+  });
+
+  /** Lists each anomaly with the request that reveals it, and the entry in which it does. */
+  const listAnomalies = (harms: readonly string[]) =>
+    [
+      ...showings.flatMap(({ call, text, entry: { node, id } }) =>
+        posts.flatMap((other) => {
+          if (getShownId(String(node), other.text) <= id) return [];
+          if (harms.includes('early') && isEarly(String(node), text, other.text))
+            return { kind: 'early', call, id };
+          return findFirst(other.text, text) < id && findFirst(text, other.text) === id
+            ? { kind: 'swapped', call, id }
+            : [];
+        }),
+      ),
+      ...reads.flatMap(({ call, answer, missed }) =>
+        answer && missed.length > 0 ? { kind: 'stale', call, id: answer.id } : [],
+      ),
+    ].filter(({ kind }) => harms.includes(kind));
+
+  const countHeld = (id: number, nodes = servers) =>
+    nodes.flatMap((node) =>
+      posts.filter(({ text }) => {
+        const arrival = getShownId(node, text) >= id ? getArrival(text, node) : undefined;
+        return arrival?.kind === 'post' && arrival.id < id;
+      }),
+    ).length;
+  return {
+    messages,
+    posts,
+    reads,
+    servers,
+    copies,
+    causes,
+    getPost,
+    getShownId,
+    listScreen,
+    listTries,
+    getArrival,
+    getAnswer,
+    isEarly,
+    listAnomalies,
+    countHeld,
+  };
+}
+
+const cases = STORIES.flatMap(({ system, hub, harms, orders }) =>
+  [
+    ...range(10).map((seed) => ({
+      recording: playRandomly(system, orders.map(toDesign), 5 * seed + 6),
+      played: orders,
+    })),
+    { recording: playOffline(system, orders, 6), played: orders },
+    ...(system === quizShow
+      ? [{ recording: playOffline(system, [SEQUENCER], 62), played: [SEQUENCER] }]
+      : []),
+  ].flatMap(({ recording, played }, play) =>
+    recording.runs.map((recorded, row) => {
+      const order = played[row] as string;
+      const oracle = readTrace(recorded.trace, order, hub);
+      const run = recording.session.runs[row] as EndlessRun;
+      return {
+        name: `${harms}, play ${play}, ${order}`,
+        system,
+        hub,
+        harms,
+        order,
+        recorded,
+        run,
+        oracle,
+        anomalies: oracle.listAnomalies(harms),
+      };
+    }),
+  ),
+);
+type Case = (typeof cases)[number];
+
+const getEndId = ({ recorded }: Case, { moment }: KeptOutcome) =>
+  bisector(({ event }: Entry) => event).right(recorded.trace, moment.view.index);
+
+function toOperation(
+  process: string,
+  f: string,
+  value: string,
+  invokedEntry: number,
+  completedEntry: number | null,
+) {
+  const observation = { as: 'value', value };
+  return {
+    process,
+    node: process,
+    f,
+    value,
+    invokedEntry,
+    completedEntry,
+    observation,
+    outcome: 'ok',
+  } as OperationRecord;
+}
+
+describe('the judge of a running chat', () => {
+  it('finds an anomaly exactly where the chat’s spec does', () => {
+    const seen = new Set<string>();
+    for (const { name, harms, order, run, oracle } of cases) {
+      const { posts, reads, copies, listScreen, getAnswer } = oracle;
+      const look = (node: string, id: number) =>
+        toOperation(node, 'get', listScreen(node, id).join(''), id - 0.5, id - 0.25);
+      const writes = posts.map((post) =>
+        toOperation(post.author, 'append', post.text, post.entry.id, getAnswer(post)?.id ?? null),
+      );
+      const screens = copies.map((node) => look(node, Infinity));
+      const looks = posts
+        .filter(({ author }) => copies.includes(author))
+        .map(({ author, entry }) => look(author, entry.id));
+      const answers = reads.flatMap(({ sent, answer, texts }) =>
+        answer ? toOperation('Cem', 'get', texts.join(''), sent.id, answer.id) : [],
+      );
+      const found = (run.getMoment().facts as { anomalies: string[] }).anomalies;
+      const isEarly = found.includes('early');
+      if (harms.includes('early'))
+        expect(isEarly, name).toBe(findMissingCause([...writes, ...looks, ...screens]) !== null);
+      // A post before its cause is also in another order than on its writer's screen.
+      if (harms.includes('swapped'))
+        expect(isEarly || found.includes('swapped'), name).toBe(
+          findOrderConflict([...writes, ...screens]) !== null,
+        );
+      expect(found.includes('stale'), name).toBe(findStaleRead([...writes, ...answers]) !== null);
+      for (const kind of found) seen.add(`${order}: ${kind}`);
+    }
+    expect([...seen].sort()).toEqual([
+      'arrival: early',
+      'arrival: swapped',
+      'causal: stale',
+      'causal: swapped',
+      'eventual: early',
+      'eventual: stale',
+      'eventual: swapped',
+      `${SEQUENCER}: stale`,
+      'numbers only: swapped',
+    ]);
+  });
+
+  it('gives each request the status and the wait that the raw trace shows, and delivers every post', () => {
+    for (const test of cases) {
+      const { name, system, recorded, run, oracle, anomalies } = test;
+      for (const outcome of recorded.outcomes.keys()) {
+        const endId = getEndId(test, outcome);
+        const post = oracle.posts.find(({ call }) => call === outcome.id);
+        const read = oracle.reads.find(({ call, fate }) => call === outcome.id && fate === 'delivered');
+        const answer = [post && oracle.getAnswer(post), read?.answer].find(
+          (entry) => entry && entry.id < endId,
+        );
+        const isEverywhere =
+          !post || oracle.copies.every((node) => oracle.getShownId(node, post.text) < endId);
+        const expected = {
+          wrong: anomalies.some(({ call, id }) => call === outcome.id && id < endId),
+          error: !post && !read,
+          unknown: !answer,
+          unsynced: !isEverywhere,
+          right: true,
+        };
+        expect(outcome.status, name).toBe(Object.entries(expected).find(([, holds]) => holds)?.[0]);
+        if (answer && outcome.node) expect(outcome.endUs, name).toBe(answer.at);
+      }
+      expect(run.wrongCount, name).toBe(new Set(anomalies.map(({ call }) => call)).size);
+      for (const { text } of oracle.posts.filter(({ entry: { at } }) => at < run.nowUs - 8 * system.gapUs))
+        for (const node of oracle.copies) expect(oracle.getShownId(node, text), name).toBeLessThan(Infinity);
+    }
+  });
+
+  it('counts the kinds of anomaly and the posts that are held back, at the moment of each failure', () => {
+    for (const test of cases)
+      for (const outcome of [...test.recorded.outcomes.keys()].filter(({ status }) => status !== 'right')) {
+        const endId = getEndId(test, outcome);
+        const read = (id: string) => test.system.gauges[id]?.read(outcome.moment.facts as never, 0).value;
+        const kinds = new Set(test.anomalies.filter(({ id }) => id < endId).map(({ kind }) => kind));
+        expect([read('anomalies'), read('held')], test.name).toEqual([
+          kinds.size,
+          test.oracle.countHeld(endId),
+        ]);
+        if (outcome.listTags().includes('all three')) expect(kinds.size).toBe(3);
+      }
+  });
+
+  it.each(STORIES)('is never late because of a slider’s delay alone: $harms', ({ system, orders }) => {
+    const { session, runs, waitGaps } = recordSession(system, orders.map(toDesign));
+    for (const [slider, { max }] of Object.entries(system.sliders))
+      if (slider !== 'loss') session.apply({ type: 'set', slider, value: max });
+    waitGaps(12);
+    for (const { status } of runs.flatMap(listFinalOutcomes)) expect(status).not.toBe('unknown');
+  });
+});
+
+const FATES: Readonly<Record<string, string>> = {
+  'was still on its way': 'under way',
+  'had arrived, but had to wait': 'delivered',
+  'had been stopped by a cut': 'cut',
+  'had been lost on its way': 'lost',
+  'had arrived during a crash': 'receiver down',
+};
+const FATE = `(${Object.keys(FATES).join('|')})`;
+const SERVER = '(\\w+)(?:’s \\w+)?';
+const TEXT = '“([^”]+)”';
+const TIME = '([\\d.]+\\sm?s)';
+const USERS: Readonly<Record<string, string>> = { Oslo: 'Ann', Lisbon: 'Ben' };
+
+function listClaims(test: Case, outcome: KeptOutcome): Claim[] {
+  const { oracle, hub, order, system, recorded } = test;
+  const { getShownId, getArrival, getPost, listTries } = oracle;
+  const endId = getEndId(test, outcome);
+  const tags = outcome.listTags();
+  const post = oracle.posts.find(({ call }) => call === outcome.id);
+  const read = oracle.reads.find(({ call }) => call === outcome.id);
+  const request = oracle.messages.find(({ sent }) => (sent.body as { call?: string }).call === outcome.id);
+  const [home, own, startUs] = [String(request?.sent.to), String(post?.text), Number(request?.sent.at)];
+  const user = USERS[home] ?? home;
+  const expectTime = (text: string, us: number) =>
+    expect(Math.abs(parseMs(text) - us / 1000)).toBeLessThan(51);
+  const getFate = (message: (typeof oracle.messages)[number] | undefined, id: number) =>
+    Number(message?.end?.id) < id ? message?.fate : 'under way';
+  function expectAbsent(text: string, node: string, fate: string, id = endId): void {
+    expect(getShownId(node, text)).toBeGreaterThanOrEqual(id);
+    const hasArrived = Number(getArrival(text, node)?.id) < id;
+    expect(hasArrived ? 'delivered' : getFate(listTries(text, node)[0], id)).toBe(FATES[fate]);
+  }
+  const claim = (pattern: string, check: Claim[1]): Claim => [new RegExp(pattern), check];
+  return [
+    claim(
+      `^${SERVER} showed ${TEXT} without ${TEXT}, which (\\w+) had (seen|written) before\\. That cause ${FATE}`,
+      (node, text, cause, who, verb, fate) => {
+        expect([text, who, oracle.isEarly(node, text, cause), verb === 'written']).toEqual([
+          own,
+          user,
+          true,
+          getPost(cause).author === home,
+        ]);
+        expectAbsent(cause, node, fate, getShownId(node, text));
+      },
+    ),
+    claim(
+      `^${SERVER} showed ${TEXT} first\\. ${SERVER} showed ${TEXT} first, because “\\2” ${FATE}\\.( Causal order allows that| Sorting repairs that later| This design doesn’t wait for a missing number)?`,
+      (witness, other, node, text, fate, note) => {
+        expect([text, tags.includes('swapped')]).toEqual([own, true]);
+        expect(getShownId(witness, other)).toBeLessThan(
+          Math.min(getShownId(witness, text), getShownId(node, text)),
+        );
+        expectAbsent(other, node, fate, getShownId(node, text));
+        expect(note?.[1]).toBe({ causal: 'C', eventual: 'S', 'numbers only': 'T' }[order]);
+        if (order === 'causal')
+          expect([
+            oracle.causes.get(text)?.includes(other),
+            oracle.causes.get(other)?.includes(text),
+          ]).toEqual([false, false]);
+      },
+    ),
+    claim(
+      `^${SERVER} held ${TEXT} back\\. (Its cause|The lower number), ${TEXT}, ${FATE}\\.(?: The wait ended after ${TIME})?`,
+      (node, text, reason, other, fate, time) => {
+        const arrival = getArrival(text, node) as Entry;
+        const showing = recorded.trace[getShownId(node, text)];
+        expect([text, tags.includes('held'), showing?.event === arrival.event]).toEqual([own, true, false]);
+        if (reason === 'Its cause') expect(oracle.causes.get(text)).toContain(other);
+        else expect(getShownId(hub, other)).toBeLessThan(getShownId(hub, text));
+        expect(getArrival(other, node)?.id ?? Infinity).toBeGreaterThan(arrival.id);
+        // A post that two servers hold is described at the second only once the first has shown it.
+        expect([arrival.id, endId].map((id) => getFate(listTries(other, node)[0], id))).toContain(
+          FATES[fate],
+        );
+        if (time) expectTime(time, Number(showing?.at) - arrival.at);
+        if (tags.includes('piled up') && !time) expect(oracle.countHeld(endId, [node])).toBeGreaterThan(1);
+        if (tags.includes('held at home'))
+          expect([node, listTries(text, hub)[0]?.fate, listTries(text, node)[0]?.fate]).toEqual([
+            home,
+            'delivered',
+            'delivered',
+          ]);
+      },
+    ),
+    claim(`^${SERVER} still lacked ${TEXT}, which ${FATE}`, (node, text, fate) => {
+      expect(text).toBe(own);
+      expectAbsent(text, node, fate);
+    }),
+    claim(`^(\\w+) had no answer after ${TIME}`, (who, time) => {
+      expect([who, outcome.status]).toEqual([user, 'unknown']);
+      expectTime(time, 3.5 * system.gapUs);
+      expect(outcome.moment.view.at - startUs).toBeGreaterThanOrEqual(1000 * parseMs(time));
+    }),
+    claim(`${TEXT} must go through ${SERVER}, and ${FATE}`, (text, node, fate) => {
+      expect([text, node]).toEqual([own, hub]);
+      expectAbsent(text, node, fate);
+    }),
+    claim(`${SERVER} had ${TEXT}, but its answer ${FATE}`, (node, text, fate) => {
+      expect([text, node, getShownId(node, text) < endId]).toEqual([own, hub, true]);
+      expectAbsent(text, home, fate);
+    }),
+    claim(`Only ${SERVER} has a copy, and (the read|its answer) ${FATE}`, (node, leg, fate) => {
+      const last = read?.legs.at(-1);
+      expect([node, last?.sent.kind === 'read', getFate(last, endId)]).toEqual([
+        hub,
+        leg === 'the read',
+        FATES[fate],
+      ]);
+    }),
+    claim(
+      `^(\\w+) sent ${TEXT}, and (?:didn’t wait|waited ${TIME} for ${SERVER})`,
+      (who, text, time = '0 ms', node = hub) => {
+        expect([who, text, node]).toEqual([user, own, hub]);
+        expectTime(time, Number(oracle.getAnswer(getPost(text))?.at) - startUs);
+      },
+    ),
+    claim('A first try failed', () =>
+      expect(oracle.servers.some((node) => listTries(own, node)[0]?.end?.type === 'dropped')).toBe(true),
+    ),
+    claim('(\\d+) later messages? overtook it', (count) => {
+      const before = oracle.listScreen(hub, getShownId(hub, own));
+      expect(before.filter((text) => getPost(text).entry.at > startUs)).toHaveLength(Number(count));
+      expect(tags.includes('overtaken')).toBe(Number(count) >= 3);
+    }),
+    claim(`It was on every screen after ${TIME}`, (time) =>
+      expectTime(
+        time,
+        Number(recorded.trace[Math.max(...oracle.servers.map((node) => getShownId(node, own)))]?.at) -
+          startUs,
+      ),
+    ),
+    claim('It is in the only copy', () =>
+      expect(oracle.servers.filter((node) => getShownId(node, own) < Infinity)).toEqual([hub]),
+    ),
+    claim(`^Cem (?:read his server’s copy at once|waited ${TIME} to read the only copy)`, (time) => {
+      expect([home, time !== undefined]).toEqual(['Cem', order === 'one copy']);
+      expectTime(time ?? '0 ms', Number(read?.answer?.at) - startUs);
+    }),
+    claim('It had every saved message', () => expect([read?.missed, tags]).toEqual([[], ['right']])),
+    claim(`(\\w+)’s ${TEXT} was already saved, but ${FATE}`, (who, text, fate) => {
+      expect([who, tags.includes('stale')]).toEqual([getPost(text).author, true]);
+      expect(read?.missed).toContain(getPost(text));
+      expectAbsent(text, home, fate);
+    }),
+    claim(`It lacked ${TEXT}, but when he began, (\\w+) hadn’t been told that it was saved`, (text, who) => {
+      expect([who, read?.missed, tags]).toEqual([getPost(text).author, [], ['right', 'unsaved']]);
+      expect(read?.lacking).toContain(getPost(text));
+    }),
+    claim(`^${SERVER} was down, so (\\w+) could do nothing`, (node, who) =>
+      expect([node, who, request?.fate]).toEqual([home, user, 'receiver down']),
+    ),
+    claim(
+      `^${SERVER} took no more, because (\\d+) messages were unconfirmed\\. That is this simulation’s limit`,
+      (node, count) => {
+        const acks = oracle.messages.filter(
+          ({ sent, end }) =>
+            sent.kind === 'received' && sent.to === node && end?.type === 'delivered' && end.id < endId,
+        );
+        const isUnconfirmed = ({ text, author, entry }: (typeof oracle.posts)[number]) =>
+          node === hub
+            ? getShownId(hub, text) < endId && !acks.some(({ sent }) => getShownId(sent.from, text) < sent.id)
+            : author === node && entry.id < endId && (getArrival(text, node)?.id ?? Infinity) >= endId;
+        expect([node, post, oracle.posts.filter(isUnconfirmed).length]).toEqual([
+          home,
+          undefined,
+          Number(count),
+        ]);
+      },
+    ),
+  ];
+}
+
+it('explains a request only with what the raw trace shows', () => {
+  const seen = new Set<string>();
+  let patterns: string[] = [];
+  for (const test of cases)
+    for (const [outcome, text] of test.recorded.outcomes) {
+      const claims = listClaims(test, outcome);
+      checkClaims(text, claims, seen);
+      patterns = claims.map(([{ source }]) => source);
+    }
+  expect(patterns.filter((source) => !seen.has(source))).toEqual([]);
+});

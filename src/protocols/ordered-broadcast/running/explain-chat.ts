@@ -1,0 +1,233 @@
+/** Says what became of a post or a read. Every cause is read from the messages that carried it. */
+
+import type { Explanation } from '#/engine/running/running-system';
+import type { Entry, EntryOf, Micros } from '#/engine/sim';
+import { formatCount, formatDuration } from '#/engine/text';
+import { type ChatParams, type ChatPost, hasCoordinator, MAX_BACKLOG } from './roles';
+import type { Story } from './story';
+
+export interface Flight {
+  readonly sent: EntryOf<'sent'>;
+  /** Null while it is on its way. */
+  end: EntryOf<'delivered' | 'dropped'> | null;
+}
+
+/** An explanation whose words are fixed, but whose messages may still be on their way. */
+export interface Account extends Pick<Explanation, 'text' | 'marks'> {
+  readonly flights: readonly (Flight | undefined)[];
+}
+
+/** A post's way to the servers. Each record is by server. */
+export interface Journey {
+  readonly post: ChatPost;
+  readonly startUs: Micros;
+  /** The first message that was to bring it there, and the first that did. */
+  readonly firstTries: Record<string, Flight>;
+  readonly arrivals: Record<string, Flight>;
+  readonly showings: Record<string, Entry>;
+  /** When its writer saw it, or was told that it is saved. */
+  answeredUs: Micros | null;
+}
+
+export interface Read {
+  readonly server: string;
+  readonly startUs: Micros;
+  /** Its messages between servers. */
+  readonly flights: Flight[];
+}
+
+type LaneMark = Explanation['marks'][number];
+
+const quote = ({ post }: Journey) => `“${post.text}”`;
+
+const markShowing = ({ post, showings }: Journey, node: string, tone: LaneMark['tone']): LaneMark[] => {
+  const at = showings[node]?.at;
+  return at === undefined ? [] : [{ node, at, label: post.text, tone }];
+};
+
+const markWriting = ({ post, startUs }: Journey): LaneMark => ({
+  node: post.author,
+  at: startUs,
+  label: 'writes',
+  tone: 'plain',
+});
+
+function describeFate(flight: Flight | undefined): string {
+  const end = flight?.end;
+  if (!end) return 'was still on its way';
+  if (end.type === 'delivered') return 'had arrived, but had to wait';
+  if (end.reason === 'cut') return 'had been stopped by a cut';
+  return end.reason === 'lost' ? 'had been lost on its way' : 'had arrived during a crash';
+}
+
+/** Says why a server lacks a post now. */
+const describeAbsence = (journey: Journey, node: string) =>
+  describeFate(journey.arrivals[node] ?? journey.firstTries[node]);
+
+const listTries = (journey: Journey, node: string) => [journey.firstTries[node], journey.arrivals[node]];
+
+export function toExplanation({ text, marks, flights }: Account): Explanation {
+  const drawn = [...new Set(flights)].filter((flight) => flight !== undefined);
+  return {
+    text,
+    marks,
+    entries: drawn.flatMap(({ sent, end }) => (end ? [sent, end] : [sent])),
+    omitsRepeats: drawn.some(({ sent, end }) => end?.type === 'dropped' && 'posts' in Object(sent.body)),
+  };
+}
+
+/** Returns functions that each describe the present moment. */
+export function createExplainer({ users, nameServer: name }: Story, params: ChatParams) {
+  const { order, coordinator, deadlineUs } = params;
+  const noAnswer = (server: string) => `${users[server]} had no answer after ${formatDuration(deadlineUs)}.`;
+  const listRequests = (journey: Journey) => (hasCoordinator(params) ? listTries(journey, coordinator) : []);
+  const getSwapNote = (): string => {
+    if (order === 'causal') return ' Causal order allows that.';
+    if (order === 'eventual') return ' Sorting repairs that later.';
+    return hasCoordinator(params) ? ' This design doesn’t wait for a missing number.' : '';
+  };
+
+  return {
+    explainEarly(journey: Journey, cause: Journey, node: string): Account {
+      const { author } = journey.post;
+      const verb = cause.post.author === author ? 'written' : 'seen';
+      return {
+        text: `${name(node)} showed ${quote(journey)} without ${quote(cause)}, which ${users[author]} had ${verb} before. That cause ${describeAbsence(cause, node)}.`,
+        flights: [cause.arrivals[author], cause.firstTries[node], journey.arrivals[node]],
+        marks: [markWriting(journey), ...markShowing(journey, node, 'harm')],
+      };
+    },
+
+    /** @param witness The server that showed `other` first. */
+    explainSwap(journey: Journey, other: Journey, node: string, witness: string, isHarm: boolean): Account {
+      return {
+        text: `${name(witness)} showed ${quote(other)} first. ${name(node)} showed ${quote(journey)} first, because ${quote(other)} ${describeAbsence(other, node)}.${getSwapNote()}`,
+        flights: [
+          other.firstTries[node],
+          other.arrivals[witness],
+          journey.arrivals[node],
+          journey.firstTries[witness],
+        ],
+        marks: [
+          ...markShowing(other, witness, 'stored'),
+          ...markShowing(journey, node, isHarm ? 'harm' : 'stored'),
+        ],
+      };
+    },
+
+    explainHold(journey: Journey, missing: Journey, node: string, at: Micros): Account {
+      const reason = order === 'causal' ? 'Its cause' : 'The lower number';
+      return {
+        text: `${name(node)} held ${quote(journey)} back. ${reason}, ${quote(missing)}, ${describeAbsence(missing, node)}.`,
+        flights: [missing.firstTries[node], journey.arrivals[node], ...listRequests(journey)],
+        marks: [{ node, at, label: 'held back', tone: 'waiting' }],
+      };
+    },
+
+    /** @param node A server that lacks the post. */
+    explainDelay(journey: Journey, node: string): Account {
+      const { author } = journey.post;
+      const marks = [markWriting(journey)];
+      if (journey.answeredUs !== null)
+        return {
+          text: `${name(node)} still lacked ${quote(journey)}, which ${describeAbsence(journey, node)}.`,
+          flights: [...listRequests(journey), journey.firstTries[node]],
+          marks,
+        };
+      const reason = journey.showings[coordinator]
+        ? `${name(coordinator)} had ${quote(journey)}, but its answer ${describeAbsence(journey, author)}`
+        : `${quote(journey)} must go through ${name(coordinator)}, and ${describeAbsence(journey, coordinator)}`;
+      return {
+        text: `${noAnswer(author)} ${reason}.`,
+        flights: [...listRequests(journey), journey.firstTries[author]],
+        marks,
+      };
+    },
+
+    /** @param hold What was said when the server held the post back. */
+    explainRelease(journey: Journey, hold: Account, node: string): Account {
+      const heldUs = Number(journey.showings[node]?.at) - Number(journey.arrivals[node]?.end?.at);
+      return {
+        text: `${hold.text} The wait ended after ${formatDuration(heldUs)}.`,
+        flights: hold.flights,
+        marks: [...hold.marks, ...markShowing(journey, node, 'ok')],
+      };
+    },
+
+    explainArrival(journey: Journey, overtakerCount: number): Account {
+      const { post, startUs, showings, answeredUs } = journey;
+      const nodes = Object.keys(showings);
+      const lastUs = Math.max(...Object.values(showings).map(({ at }) => at));
+      const ending = `It was on every screen after ${formatDuration(lastUs - startUs)}.`;
+      const waitUs = (answeredUs ?? startUs) - startUs;
+      const wait = waitUs > 0 ? `waited ${formatDuration(waitUs)} for ${name(coordinator)}` : 'didn’t wait';
+      const sentences = [
+        `${users[post.author]} sent ${quote(journey)}, and ${wait}.`,
+        Object.values(journey.firstTries).some(({ end }) => end?.type === 'dropped') && 'A first try failed.',
+        overtakerCount > 0 && `${formatCount(overtakerCount, 'later message')} overtook it.`,
+        nodes.length > 1 ? ending : 'It is in the only copy.',
+      ];
+      return {
+        text: sentences.filter(Boolean).join(' '),
+        flights: Object.keys(users).flatMap((node) => listTries(journey, node)),
+        marks: [
+          markWriting(journey),
+          ...nodes.flatMap((node) =>
+            showings[node]?.at === startUs ? [] : markShowing(journey, node, 'ok'),
+          ),
+        ],
+      };
+    },
+
+    /** @param missing A post from before the read that it lacks. */
+    explainRead(
+      { server, startUs, flights }: Read,
+      endUs: Micros,
+      missing: Journey | undefined,
+      isStale: boolean,
+    ): Account {
+      const source = flights.length > 0 ? coordinator : server;
+      const wait =
+        flights.length > 0
+          ? `waited ${formatDuration(endUs - startUs)} to read the only copy`
+          : 'read his server’s copy at once';
+      const start = `${users[server]} ${wait}.`;
+      const mark = (label: string, tone: LaneMark['tone']): LaneMark => ({
+        node: server,
+        at: endUs,
+        label,
+        tone,
+      });
+      if (!missing)
+        return { text: `${start} It had every saved message.`, flights, marks: [mark('up to date', 'ok')] };
+      const { author } = missing.post;
+      const text = isStale
+        ? `${users[author]}’s ${quote(missing)} was already saved, but ${describeAbsence(missing, source)}.`
+        : `It lacked ${quote(missing)}, but when he began, ${users[author]} hadn’t been told that it was saved.`;
+      return {
+        text: `${start} ${text}`,
+        flights: [...flights, ...listRequests(missing), missing.firstTries[source], missing.arrivals[author]],
+        marks: isStale
+          ? [
+              { node: author, at: missing.answeredUs ?? 0, label: 'saved', tone: 'stored' },
+              mark('stale read', 'harm'),
+            ]
+          : [markWriting(missing), mark('reads', 'ok')],
+      };
+    },
+
+    explainUnansweredRead: ({ server, startUs, flights }: Read): Account => ({
+      text: `${noAnswer(server)} Only ${name(coordinator)} has a copy, and ${flights.length > 1 ? 'its answer' : 'the read'} ${describeFate(flights.at(-1))}.`,
+      flights,
+      marks: [{ node: server, at: startUs, label: 'reads', tone: 'waiting' }],
+    }),
+
+    explainRejection: (server: string, at: Micros, isDown: boolean): Account => ({
+      text: isDown
+        ? `${name(server)} was down, so ${users[server]} could do nothing.`
+        : `${name(server)} took no more, because ${MAX_BACKLOG} messages were unconfirmed. That is this simulation’s limit.`,
+      flights: [],
+      marks: [{ node: server, at, label: isDown ? 'down' : 'full', tone: 'waiting' }],
+    }),
+  };
+}
