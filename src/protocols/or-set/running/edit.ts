@@ -22,6 +22,8 @@ export interface Edit extends EditAttempt {
   first: SentList | null;
   /** Whether the other phone had the item at that time. */
   readonly otherHadItem: boolean;
+  /** The tags that it removed. */
+  readonly removedTags: readonly string[];
   resendCount: number;
   /** Set once its phone has edited the same item again. Only the later edit then matters. */
   isSuperseded: boolean;
@@ -38,5 +40,7 @@ export type Fate =
   | { readonly type: 'stuck' }
   /** The last writer's list, which lacked it, replaced its phone's list. */
   | { readonly type: 'replaced'; readonly list: SentList; readonly isHarm: boolean }
+  /** `list` brought a deleted addition back to a phone that had erased its tombstone. */
+  | { readonly type: 'returned'; readonly list: SentList }
   /** A deletion met an addition that its phone hadn't seen, when `list` was merged. */
   | { readonly type: 'add won'; readonly list: SentList; readonly addition: EditAttempt };

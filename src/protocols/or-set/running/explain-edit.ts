@@ -139,6 +139,17 @@ function explainAddWin(edit: Edit, list: SentList, addition: EditAttempt): Expla
   };
 }
 
+function explainReturn(edit: Edit, list: SentList): Explanation {
+  const { item } = edit;
+  const { other, their } = getNames(edit);
+  const owner = list.sent.to === edit.phone ? their : `${other}’s`;
+  return {
+    text: `${describeEdit(edit)}, and ${owner} phone erased the tombstone. Then a list from ${getOwnerName(list.sent.from as Phone)} came that still had that ${item}, so the ${item} looked new.`,
+    entries: listEntries(edit.first, list),
+    marks: [markEdit(edit), markEnd(list, `${item} is back`, 'harm')],
+  };
+}
+
 function explainFate(edit: Edit, fate: Fate, params: Params): Explanation {
   switch (fate.type) {
     case 'arrived':
@@ -148,6 +159,8 @@ function explainFate(edit: Edit, fate: Fate, params: Params): Explanation {
       return explainWait(edit, fate.type === 'stuck', params);
     case 'replaced':
       return explainReplacement(edit, fate.list, fate.isHarm);
+    case 'returned':
+      return explainReturn(edit, fate.list);
     case 'add won':
       return explainAddWin(edit, fate.list, fate.addition);
   }

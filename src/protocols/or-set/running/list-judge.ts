@@ -6,25 +6,28 @@ import type { Outcome, RunningJudge, Status } from '#/engine/running/running-sys
 import { KEPT_GAPS } from '#/engine/running/session';
 import type { Entry, EntryOf, Micros, Params } from '#/engine/sim';
 import { second } from '#/engine/units';
-import { createPayload, getItems, isAfter, type Payload } from '../payload';
+import { createPayload, getItem, getItems, isAfter, type Payload, usesTombstones } from '../payload';
 import type { Edit, EditAttempt, Fate, SentList } from './edit';
 import { explainEdit, explainSkippedEdit } from './explain-edit';
-import { OTHER_PHONE, OWNERS, type Phone, type PhoneMessages } from './phones-protocol';
+import { OTHER_PHONE, OWNERS, PHONES, type Phone, type PhoneMessages } from './phones-protocol';
 
 export const GAP_US = 2 * second;
 export const INITIAL_LIST = createPayload('cheese', 'flour', 'ham');
 /** An edit of this age is still on the strips. */
 const SHOWN_US = (KEPT_GAPS - 2) * GAP_US;
+/** No list is on its way for as long as this many deletions take. */
+const MAX_DELETIONS = 32;
 
 /** `back by delay`: the last writer undid a deletion whose list was only slow. `recovered`: an edit changed the other list, although its first list never came. */
-export type ListTag = Status | Fate['type'] | 'back by delay' | 'recovered';
+export type ListTag = Status | Fate['type'] | 'back by delay' | 'recovered' | 'deletion';
 
 interface PhoneFacts {
   readonly items: readonly string[];
-  /** Its owner's undone edits, until their items are edited again. */
+  /** The edits that are undone on it, until their items are edited again. */
   readonly undone: readonly EditAttempt[];
   /** The items of its edits that their first list didn't bring to the other phone. */
   readonly overdue: readonly string[];
+  readonly tombstoneCount: number;
 }
 
 export interface ListFacts extends Readonly<Record<Phone, PhoneFacts>> {
@@ -47,6 +50,14 @@ interface PhoneState {
 interface Flight {
   readonly list: SentList;
   readonly edits: readonly Edit[];
+}
+
+/** Only a design that erases tombstones needs to remember these. */
+interface Deletion {
+  readonly edit: Edit;
+  /** Whether the other phone has had it. */
+  hasArrived: boolean;
+  isUndone: boolean;
 }
 
 const createPhoneState = (): PhoneState => ({
@@ -72,6 +83,7 @@ function getStatus(fate: Fate): Status {
     case 'replaced':
       return fate.isHarm ? 'wrong' : 'error';
     case 'add won':
+    case 'returned':
       return 'wrong';
   }
 }
@@ -87,6 +99,9 @@ export class ListJudge implements RunningJudge<ListFacts> {
     | null = null;
   private sendReason: SentList['reason'] = 'edit';
   private lastAttempt: ListFacts['lastAttempt'] = null;
+  private deletions: readonly Deletion[] = [];
+  /** The deleted tags that have come back, for as long as a phone has them. */
+  private returnedTags: readonly string[] = [];
   private resendCount = 0;
   private isCut = false;
   private hasTraffic = true;
@@ -124,9 +139,10 @@ export class ListJudge implements RunningJudge<ListFacts> {
   }
 
   getFacts(): ListFacts {
-    const read = ({ items, undone, pending }: PhoneState): PhoneFacts => ({
+    const read = ({ items, undone, pending, payload }: PhoneState): PhoneFacts => ({
       items,
       undone,
+      tombstoneCount: usesTombstones(this.params.merge) ? payload.removed.length : 0,
       overdue: pending.flatMap(({ item, first }) => (first?.end ? item : [])),
     });
     const { phones, lastAttempt, resendCount } = this;
@@ -181,12 +197,13 @@ export class ListJudge implements RunningJudge<ListFacts> {
 
   private onPersisted({ node, value }: EntryOf<'persisted'>): void {
     const phone = this.phones[node as Phone];
+    const before = phone.payload;
     phone.payload = value as Payload;
     phone.items = getItems(phone.payload);
-    if (this.handling && 'attempt' in this.handling) this.onEdit(this.handling.attempt);
+    if (this.handling && 'attempt' in this.handling) this.onEdit(this.handling.attempt, before);
   }
 
-  private onEdit(attempt: EditAttempt): void {
+  private onEdit(attempt: EditAttempt, before: Payload): void {
     const [own, other] = [this.phones[attempt.phone], this.phones[OTHER_PHONE[attempt.phone]]];
     // The session never starts two edits in one instant, so this edit has the latest timestamp.
     for (const edit of other.pending) edit.laterEdit ??= attempt;
@@ -195,6 +212,7 @@ export class ListJudge implements RunningJudge<ListFacts> {
       ...attempt,
       first: null,
       otherHadItem: other.items.includes(attempt.item),
+      removedTags: before.tags.filter((tag) => getItem(tag) === attempt.item),
       resendCount: 0,
       isSuperseded: false,
       laterEdit: null,
@@ -205,6 +223,11 @@ export class ListJudge implements RunningJudge<ListFacts> {
       edit,
     ];
     if (attempt.f === 'add') own.lastAdditions.set(attempt.item, attempt);
+    else if (!this.params.keepsTombstones)
+      this.deletions = [
+        ...this.deletions.slice(1 - MAX_DELETIONS),
+        { edit, hasArrived: false, isUndone: false },
+      ];
     this.lastAttempt = { ...attempt, isSaved: true };
   }
 
@@ -226,8 +249,10 @@ export class ListJudge implements RunningJudge<ListFacts> {
     const [sender, receiver] = [this.phones[list.sent.from as Phone], this.phones[list.sent.to as Phone]];
     const picksWinner = this.params.merge === 'last writer wins';
     if (picksWinner && !isAfter(receiver.payload.last, before.last)) return this.reportWaiting(list);
+    this.findReturns(list, before);
+    const tags = receiver.payload.tags.filter((tag) => !this.returnedTags.includes(tag));
     const isUndone = ({ f, item, isSuperseded }: Edit) =>
-      !isSuperseded && receiver.items.includes(item) !== (f === 'add');
+      !isSuperseded && tags.map(getItem).includes(item) !== (f === 'add');
     for (const edit of receiver.pending) {
       if (picksWinner) this.settle(edit, { type: 'replaced', list, isHarm: isUndone(edit) });
       else if (isUndone(edit)) {
@@ -242,6 +267,31 @@ export class ListJudge implements RunningJudge<ListFacts> {
         edit,
         addition ? { type: 'add won', list, addition } : { type: 'arrived', list, isOutdated },
       );
+    }
+  }
+
+  /** Finds the deleted additions that a list has brought back to a phone that had known of their deletion. */
+  private findReturns(list: SentList, before: Payload): void {
+    const phone = list.sent.to as Phone;
+    const { tags } = this.phones[phone].payload;
+    const deletions = tags
+      .filter((tag) => !before.tags.includes(tag))
+      .flatMap((tag) => {
+        const deletion = this.deletions.findLast(
+          ({ edit, hasArrived }) => edit.removedTags.includes(tag) && (hasArrived || edit.phone === phone),
+        );
+        return deletion ? { tag, deletion } : [];
+      });
+    const kept = this.returnedTags.filter((tag) =>
+      PHONES.some((id) => this.phones[id].payload.tags.includes(tag)),
+    );
+    this.returnedTags = [...new Set([...kept, ...deletions.map(({ tag }) => tag)])];
+    for (const { deletion } of deletions) {
+      const { edit } = deletion;
+      const isListed = (tag: string) =>
+        getItem(tag) === edit.item && (before.tags.includes(tag) || !this.returnedTags.includes(tag));
+      if (deletion.isUndone || tags.some(isListed)) continue;
+      this.settle(edit, { type: 'returned', list });
     }
   }
 
@@ -271,8 +321,12 @@ export class ListJudge implements RunningJudge<ListFacts> {
     const phone = this.phones[edit.phone];
     phone.pending = phone.pending.filter((other) => other !== edit);
     const outcome = this.createOutcome(edit, fate);
+    const deletion = this.deletions.find((other) => other.edit === edit);
+    if (deletion) deletion.hasArrived ||= fate.type === 'arrived';
     if (outcome.status === 'wrong') {
-      phone.undone = [...phone.undone, edit];
+      const harmed = fate.type === 'returned' ? this.phones[fate.list.sent.to as Phone] : phone;
+      harmed.undone = [...harmed.undone, edit];
+      if (deletion) deletion.isUndone = true;
       this.lastAttempt = null;
     }
     this.report(outcome);
@@ -281,6 +335,7 @@ export class ListJudge implements RunningJudge<ListFacts> {
   private createOutcome(edit: Edit, fate: Fate): Outcome<ListTag> {
     const status = getStatus(fate);
     const tags: ListTag[] = [status, fate.type];
+    if (edit.f === 'remove') tags.push('deletion');
     const isDropped = edit.first?.end?.type === 'dropped';
     if (fate.type === 'replaced' && fate.isHarm && edit.f === 'remove' && !isDropped)
       tags.push('back by delay');

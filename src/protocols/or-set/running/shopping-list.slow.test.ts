@@ -5,18 +5,19 @@ import type { EndlessRun, KeptOutcome } from '#/engine/running/endless-run';
 import {
   createChangeSource,
   listFinalOutcomes,
+  playRandomly,
   type RecordedRun,
   recordSession,
 } from '#/engine/running/random-play.fixture';
-import type { Outcome } from '#/engine/running/running-system';
+import type { Outcome, Slider } from '#/engine/running/running-system';
 import type { Change } from '#/engine/running/session';
 import { type Claim, checkClaims, parseMs, traceMessages } from '#/engine/running/trace-oracle.fixture';
 import type { Entry, OperationRecord } from '#/engine/sim';
-import { findAnomalies, getConvergedItems } from '../lists';
+import { findAnomalies, getConvergedItems, getPayloads } from '../lists';
 import { getItem, getItems, type Payload } from '../payload';
 import { findResurrections } from '../spec';
 import { INITIAL_LIST } from './list-judge';
-import { shoppingList } from './shopping-list';
+import { listWithTombstones, shoppingList } from './shopping-list';
 
 const LAST_WRITER = { params: { merge: 'last writer wins', resends: true } };
 const COMBINE = { params: { merge: 'observed-remove set', resends: false } };
@@ -139,7 +140,7 @@ function readTrace(trace: readonly Entry[], picksWinner: boolean) {
     }
     return undefined;
   }
-  return { lists, edits, has, getPayload, getEventEnd, findFate };
+  return { lists, edits, has, getPayload, getEventEnd, findFate, merges };
 }
 
 type Oracle = ReturnType<typeof readTrace>;
@@ -166,23 +167,28 @@ const cases = plays.flatMap(({ session, runs }, index) =>
 const readGauge = (id: string, { facts }: { facts: unknown }) =>
   shoppingList.gauges[id]?.read(facts as never, 0).value;
 
+/** Asks the spec. */
+function findItemsThatAreBack({ trace }: RecordedRun, { edits }: Oracle) {
+  const effects = trace.flatMap((entry) => {
+    if (entry.type !== 'persisted') return [];
+    const { node, event, value } = entry;
+    const edit = edits.find((other) => other.saved === entry);
+    return [
+      { name: 'list', node, event, value },
+      ...(edit ? [{ name: 'edit', node, event, value: edit }] : []),
+    ];
+  });
+  return findResurrections({ effects, getName: String } as unknown as RunSnapshot);
+}
+
 describe('the judge of a shopping list', () => {
   it('agrees with the spec on lost items, items that are back, and convergence', () => {
     for (const { name, design, run, recorded, judged, oracle } of cases) {
       const saved = oracle.edits.filter((edit) => edit.saved);
       const operations = saved.map(({ f, tags }) => ({ f, outcome: 'ok', observation: { value: tags } }));
-      const effects = recorded.trace.flatMap((entry) => {
-        if (entry.type !== 'persisted') return [];
-        const { node, event, value } = entry;
-        const edit = saved.find((other) => other.saved === entry);
-        return [
-          { name: 'list', node, event, value },
-          ...(edit ? [{ name: 'edit', node, event, value: edit }] : []),
-        ];
-      });
       const { view } = run.getMoment();
       const { lost } = findAnomalies(view, operations as unknown as OperationRecord[]);
-      const back = findResurrections({ effects, getName: String } as unknown as RunSnapshot);
+      const back = findItemsThatAreBack(recorded, oracle);
       const outcomes = new Map(listFinalOutcomes(recorded).map((outcome) => [outcome.id, outcome]));
       const replaced = saved.filter(({ call }) => judged.get(call)?.listTags().includes('replaced'));
       const isWrong = ({ call }: TracedEdit) => outcomes.get(call)?.status === 'wrong';
@@ -475,4 +481,110 @@ it('shows the same lists with and without compacted tombstones, of which it keep
     expect(compact.map(getItems)).toEqual(full.map(getItems));
     for (const { removed } of compact) expect(removed.length).toBeLessThanOrEqual(9);
   }
+});
+
+describe('a list that erases its tombstones', () => {
+  const ERASE = { params: { ...COMBINE_AND_RESEND.params, keepsTombstones: false } };
+  const erasing = range(30).map((seed) => {
+    const { session, runs, waitGaps } = recordSession(listWithTombstones, [
+      ERASE,
+      COMBINE_AND_RESEND,
+      LAST_WRITER,
+    ]);
+    const { drawChange, drawWaitUs } = createChangeSource(listWithTombstones, seed);
+    const race = seed % 10 === 0 ? [CUT, act('sam-re-adds'), 1, act('kim-deletes'), 1, HEAL, 2] : [];
+    const steps = range(6).flatMap(() => [
+      drawChange(),
+      act('delay-list'),
+      Math.ceil(drawWaitUs() / shoppingList.gapUs),
+    ]);
+    for (const step of [...race, ...steps, { type: 'repair' } as const, STOP, 8])
+      if (typeof step === 'number') waitGaps(step);
+      else session.apply(step);
+    const recorded = runs[0] as RecordedRun;
+    const oracle = readTrace(recorded.trace, false);
+    const { edits, merges, has, getPayload, getEventEnd } = oracle;
+    // A merge returns an item if its phone had known of a deletion of each of its tags.
+    const returns = merges.flatMap(({ entry, sent, before }) => {
+      const phone = entry.node as string;
+      const { tags } = getPayload(phone, getEventEnd(entry));
+      const findDeletion = (tag: string) =>
+        edits.findLast(
+          ({ f, call, tags: removed }) => f === 'remove' && before.has(call) && removed.includes(tag),
+        );
+      return tags
+        .filter((tag) => !has(phone, getItem(tag), entry.id))
+        .filter((tag) => tags.every((other) => getItem(other) !== getItem(tag) || findDeletion(other)))
+        .map((tag) => ({ entry, sent, tag, deletion: findDeletion(tag) as TracedEdit }));
+    });
+    return { name: `seed ${seed}`, runs, recorded, oracle, returns };
+  });
+
+  it('blames exactly the deletions that a merge undid, and each item that the spec finds back', () => {
+    for (const { name, recorded, oracle, returns } of erasing) {
+      const outcomes = listFinalOutcomes(recorded);
+      const listIds = (tag: string) =>
+        outcomes.filter(({ listTags }) => listTags().includes(tag)).map(({ id }) => id);
+      const expected = returns
+        .map(({ deletion }) => deletion.call)
+        .filter((id) => !listIds('add won').includes(id));
+      expect(new Set(listIds('returned')), name).toEqual(new Set(expected));
+      // The spec looks only at the phone that deleted an item.
+      const back = [...findItemsThatAreBack(recorded, oracle).keys()];
+      for (const item of back)
+        expect(
+          returns.map(({ deletion }) => deletion.item),
+          name,
+        ).toContain(item);
+      for (const { entry, deletion } of returns)
+        if (entry.node === deletion.phone) expect(back, name).toContain(deletion.item);
+    }
+    expect(erasing.flatMap(({ returns }) => returns).length).toBeGreaterThan(20);
+  });
+
+  it('explains each undone deletion, and counts the tombstones, by the raw trace', () => {
+    const seen = new Set<string>();
+    for (const { runs, recorded, oracle, returns } of erasing) {
+      for (const [outcome, text] of recorded.outcomes) {
+        const found = returns.find(({ deletion }) => deletion.call === outcome.id);
+        const claim: Claim = [
+          /and (?:his|her|(\w+)’s) phone erased the tombstone\. Then a list from (\w+) came that still had that (\w+), so the \3 looked new/,
+          (owner, sender, item) => {
+            const { entry, sent, tag, deletion } = found as (typeof returns)[number];
+            const phone = entry.node as string;
+            expect([owner ?? NAMES[deletion.phone], sender, item]).toEqual([
+              NAMES[phone],
+              NAMES[getPeer(phone)],
+              deletion.item,
+            ]);
+            expect(oracle.getPayload(phone, entry.id).removed).not.toContain(tag);
+            expect(outcome.explain().entries).toContain(sent);
+          },
+        ];
+        if (outcome.status !== 'wrong') continue;
+        checkClaims(text, [claim, ...listClaims(recorded, oracle, outcome, true)], seen);
+      }
+      for (const [row, { outcomes }] of runs.entries())
+        for (const { moment } of outcomes.keys()) {
+          const stored = getPayloads(moment.view).flatMap(({ removed }) => removed);
+          const reading = listWithTombstones.gauges.tombstones?.read(moment.facts as never, 0);
+          expect(reading?.value).toBe(row === 2 ? 0 : stored.length);
+        }
+    }
+    expect([...seen].filter((source) => /looked new|price of never/.test(source)).length).toBeGreaterThan(1);
+  });
+
+  it('undoes no deletion while its lists stay in order', () => {
+    const { delay, ...others } = shoppingList.sliders;
+    const system = {
+      ...shoppingList,
+      sliders: { ...others, delay: { ...(delay as Slider), min: 500, max: 500 } },
+    };
+    for (const seed of range(24)) {
+      const tags = playRandomly(system, [ERASE], seed)
+        .runs.flatMap(listFinalOutcomes)
+        .flatMap(({ listTags }) => listTags());
+      expect(tags).not.toContain('returned');
+    }
+  });
 });

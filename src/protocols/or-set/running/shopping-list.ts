@@ -1,4 +1,4 @@
-/** A shopping list on two phones, which Kim and Sam keep editing. Its designs differ in `merge` and `resends`. */
+/** A shopping list on two phones, which Kim and Sam keep editing. Its designs differ in `merge`, `resends` and `keepsTombstones`. */
 
 import { range } from 'd3-array';
 import type { Mark, SceneRun } from '#/engine/contracts';
@@ -6,9 +6,11 @@ import { createLossSlider, setDelay } from '#/engine/running/network-sliders';
 import type { Action, Request, RunningSystem } from '#/engine/running/running-system';
 import { constantLatency, link } from '#/engine/scenario/builders';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
+import { formatCount } from '#/engine/text';
 import { ms, second } from '#/engine/units';
 import { drawList, LIST_SCENE_SIZE, placePhones, type Row } from '../../register/scenes/phones';
 import { CORRECT_PARAMS } from '../mutants';
+import { usesTombstones } from '../payload';
 import crdts from '../scenarios/crdts';
 import { describeEdit, getOwnerName } from './explain-edit';
 import { GAP_US, INITIAL_LIST, type ListFacts, ListJudge, type ListTag } from './list-judge';
@@ -16,6 +18,7 @@ import { OTHER_PHONE, OWNERS, PHONES, type Phone, phonesModule } from './phones-
 
 const RESEND_MS = 1800;
 const PARAMS = { versions: 'wall clock', resendUs: RESEND_MS * ms };
+const HOLD_MS = 5000;
 const MINUTE_US = 60 * second;
 const PHONE_LINKS = [PHONES];
 /** In the order of a drawn list. Only a learner edits the flour. */
@@ -76,11 +79,11 @@ function getSpeech({ lastAttempt: attempt }: ListFacts, phone: Phone): string | 
   return attempt.f === 'add' ? `Already has ${attempt.item}` : `No ${attempt.item} to delete`;
 }
 
-const drawPhone = (facts: ListFacts, run: SceneRun, phone: Phone): Mark[] =>
+const drawPhone = (facts: ListFacts, run: SceneRun, phone: Phone, stamp = ''): Mark[] =>
   drawList(run, phone, {
     owner: OWNERS[phone],
     title: run.getName(phone),
-    stamp: '',
+    stamp,
     rows: listRows(facts, phone),
     speech: getSpeech(facts, phone),
   });
@@ -171,4 +174,39 @@ export const shoppingList: RunningSystem<ListFacts, ListTag> = {
   crashable: { K: [72, -68], S: [-72, -68] },
   cuttable: PHONE_LINKS,
   createJudge: (params, report) => new ListJudge({ ...CORRECT_PARAMS, ...PARAMS, ...params }, report),
+};
+
+function drawWithTombstones(facts: ListFacts, run: SceneRun, phone: Phone): Mark[] {
+  const stamp = usesTombstones(run.params.merge) ? formatCount(facts[phone].tombstoneCount, 'tombstone') : '';
+  return drawPhone(facts, run, phone, stamp);
+}
+
+/** The same list, which also counts its tombstones, and in which a learner can let newer lists overtake one. */
+export const listWithTombstones: RunningSystem<ListFacts, ListTag> = {
+  ...shoppingList,
+  scene: {
+    ...shoppingList.scene,
+    draw: (facts, run) => PHONES.flatMap((phone) => drawWithTombstones(facts, run, phone)),
+  },
+  gauges: {
+    tombstones: {
+      read({ K, S }) {
+        const value = K.tombstoneCount + S.tombstoneCount;
+        return { value, text: formatCount(value, 'tombstone'), tone: 'plain' };
+      },
+    },
+  },
+  actions: {
+    'delay-list': {
+      label: `Delay a list by ${formatSeconds(HOLD_MS)}`,
+      requests: [],
+      react(entry) {
+        if (entry.type !== 'sent' || entry.kind !== 'list') return [];
+        const { from, to, kind, nth } = entry;
+        return [{ verb: 'delay', message: { from, to, kind, nth }, byUs: HOLD_MS * ms }];
+      },
+    },
+    'sam-re-adds': { label: 'Sam re-adds flour', requests: [remove('sam', 'flour'), add('sam', 'flour')] },
+    'kim-deletes': createAction('Kim deletes flour', remove('kim', 'flour')),
+  },
 };
