@@ -1,0 +1,276 @@
+import { range } from 'd3-array';
+import { describe, expect, it } from 'vitest';
+import type { KeptOutcome } from '#/engine/running/endless-run';
+import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
+import type { Change, Design } from '#/engine/running/session';
+import { type Claim, checkClaims, traceMessages } from '#/engine/running/trace-oracle.fixture';
+import type { Entry, RunHistory } from '#/engine/sim';
+import { formatDuration } from '#/engine/text';
+import { getFailovers } from '../failovers';
+import { getCustomer } from '../labels';
+import type { Primary, Receipt } from '../types';
+import type { Log } from './roles';
+import { takeover } from './takeover';
+import type { TakeoverFacts } from './takeover-judge';
+
+const DESIGNS: readonly Design[] = [
+  { params: { replicasToWaitFor: 0 } },
+  { params: { replicasToWaitFor: 1 } },
+  { params: { replicasToWaitFor: 1, needsAllReplicas: true } },
+];
+const cut = (link: string): Change => ({ type: 'cut', link });
+const crash = (node: string): Change => ({ type: 'crash', node });
+const set = (slider: string, value: number): Change => ({ type: 'set', slider, value });
+
+/** A number waits for that many gaps, in steps so short that no outcome leaves the strip unseen. */
+function play(...steps: (Change | number)[]) {
+  const recording = recordSession(takeover, DESIGNS);
+  for (const step of [4, ...steps, { type: 'repair' } as const, 8])
+    if (typeof step === 'number') for (const _ of range(8 * step)) recording.waitGaps(1 / 8);
+    else recording.session.apply(step);
+  return recording;
+}
+
+const plays = [
+  ...range(26).map((seed) => playRandomly(takeover, DESIGNS, seed)),
+  // Random play seldom has several faults at once, or more lost orders than the judge explains.
+  play(cut('A-B'), cut('A-C'), 30, cut('shop-A'), 6),
+  play(cut('A-C'), 8, cut('shop-B'), crash('A'), 8, { type: 'heal', link: 'shop-B' }, 6, crash('B'), 6),
+  play(crash('C'), 4, crash('A'), crash('B'), 4, { type: 'restart', node: 'C' }, 6),
+  play(crash('A'), cut('shop-A'), 2.125, { type: 'restart', node: 'A' }, 4),
+  play(set('loss', 80), 6, crash('A'), 6, { type: 'restart', node: 'A' }, crash('B'), 6),
+];
+const runs = plays.flatMap(({ session, runs: recorded }) =>
+  recorded.map((run, row) => ({ ...run, row, facts: session.runs[row]?.getMoment().facts as TakeoverFacts })),
+);
+type Run = (typeof runs)[number];
+
+const toId = ({ id }: KeptOutcome) => Number(id.split('/')[1]);
+
+/** Rebuilds every database's whole log from the raw trace, and gives the failovers to the spec's own selector. */
+function readRun({ trace }: Run) {
+  const writes = trace.filter((entry) => entry.type === 'persisted');
+  const wholeLogs = new Map<string, readonly number[]>([['1 0', []]]);
+  const getWhole = ({ epoch, length }: Log) => wholeLogs.get(`${epoch} ${length}`) ?? [];
+  const logWrites = writes.filter(({ key }) => key === 'log');
+  const readLog = (node: string, event: number) => {
+    const write = logWrites.findLast((other) => other.node === node && other.event <= event);
+    return write ? getWhole(write.value as Log) : [];
+  };
+  const promotions: Entry[] = [];
+  const latest: Record<string, Log> = {};
+  for (const write of logWrites) {
+    const [log, node] = [write.value as Log, write.node ?? ''];
+    const old = latest[node];
+    latest[node] = log;
+    if (log.primary !== node) continue;
+    const whole = [...new Set([...(old ? getWhole(old) : []), ...log.ids])];
+    expect(whole).toHaveLength(log.length);
+    wholeLogs.set(`${log.epoch} ${log.length}`, whole);
+    if (log.epoch > (old?.epoch ?? 1)) promotions.push(write);
+  }
+  const effects = writes.map((write) => {
+    const log = write.value as Log;
+    return promotions.includes(write)
+      ? { ...write, name: 'promotion', value: { epoch: log.epoch, ids: getWhole(log) } }
+      : { ...write, name: write.key };
+  });
+  const lost = new Set<number>();
+  const failovers = getFailovers({ effects } as unknown as RunHistory).map(({ node, missing }, index) => {
+    const ids = missing.map(({ id }) => id).filter((id) => !lost.has(id));
+    for (const id of ids) lost.add(id);
+    return { node, ids, event: promotions[index]?.event ?? 0 };
+  });
+  const messages = traceMessages(trace);
+  return {
+    readLog,
+    failovers,
+    messages,
+    lost,
+    receipts: writes.filter(({ key }) => key === 'receipts'),
+    choices: writes.filter(({ key }) => key === 'primary'),
+    invocations: trace.filter((entry) => entry.type === 'invoked'),
+    outages: trace.filter(({ type }) => type === 'crashed' || type === 'restarted'),
+    placed: new Set(messages.flatMap(({ sent }) => (sent.kind === 'order' ? (sent.body as Log).ids : []))),
+    getWhole,
+  };
+}
+
+/** Returns what must hold for an outcome, as of the event that decided it. */
+function readOutcome(run: ReturnType<typeof readRun>, outcome: KeptOutcome, row: number) {
+  const event = outcome.moment.view.index;
+  const id = toId(outcome);
+  const isPast = (entry: Entry | undefined) => entry !== undefined && entry.event <= event;
+  const messages = run.messages.filter(({ sent }) => isPast(sent));
+  const list = (kind: string) => messages.filter(({ sent }) => sent.kind === kind);
+  const receipts = run.receipts.filter(isPast);
+  const receipt = receipts.find(({ value }) => (value as Receipt).id === id);
+  const invoked = run.invocations.filter(isPast);
+  const startUs = invoked[id - 1]?.at ?? 0;
+  const rejectedCount = invoked.filter((_, index) => !run.placed.has(index + 1)).length;
+  const waitingCount = invoked.length - rejectedCount - receipts.length;
+  const failovers = run.failovers.filter((failover) => failover.event <= event);
+  const loss = failovers.find(({ ids }) => ids.includes(id));
+  const outages = run.outages.filter(isPast);
+  const isAllUp = outages.filter(({ type }) => type === 'crashed').length * 2 === outages.length;
+
+  // A check ends when its primary answers, or with the shop's next timeout.
+  const starts = list('probe').filter(({ sent }) => sent.to === 'A');
+  const checks = starts.flatMap(({ sent }, index) => {
+    const primary = (run.choices.findLast((choice) => choice.id < sent.id)?.value as Primary)?.node ?? 'A';
+    const answers = list('status').filter(
+      ({ end }) => end?.type === 'delivered' && end.at === sent.at + 200_000,
+    );
+    const own = answers.find((answer) => answer.sent.from === primary && isPast(answer.end));
+    const choice = run.choices.find((other) => other.at === sent.at + 250_000 && isPast(other));
+    const next = starts[index + 1]?.sent;
+    const end = own?.end ?? choice ?? (next?.at === sent.at + 250_000 ? next : undefined);
+    if (!end || receipts.some((other) => other.id > sent.id && other.id < end.id)) return [];
+    return { primary, own, choice, end, answered: answers.map((answer) => answer.sent.from).join() };
+  });
+  const check = checks.findLast((other) => !loss || other.choice);
+  const own = check?.own?.sent;
+  /** Whether the primary had heard, since it last started, that a replica has its whole log. */
+  const hasStored = list('stored').some(
+    ({ sent, end }) =>
+      own &&
+      end?.type === 'delivered' &&
+      sent.to === own.from &&
+      end.id < own.id &&
+      !outages.some((outage) => outage.node === own.from && outage.id > end.id && outage.id < own.id) &&
+      (sent.body as Log).epoch === (own.body as Log).epoch &&
+      (sent.body as Log).length === (own.body as Log).length,
+  );
+  const isStalled = own !== undefined && row > 0 && !hasStored && run.readLog(own.from, own.event).length > 0;
+  const isCurrent = (check?.end.id ?? 0) > (receipts.at(-1)?.id ?? 0);
+
+  const tags: string[] = [];
+  if (loss) {
+    tags.push('wrong');
+    if (isAllUp && outages.every(({ at }) => at < startUs)) tags.push('no-crash');
+    if (loss.ids.length >= 5) tags.push('mass-loss');
+  } else if (receipt) tags.push('right', ...(receipt.event < event ? ['protected'] : []));
+  else if (run.placed.has(id)) tags.push('unknown');
+  else tags.push('error', ...(isAllUp && isCurrent && isStalled ? ['stalled'] : []));
+
+  const { entries } = outcome.explain();
+  const has = (node: string, at = event) => run.readLog(node, at).includes(id);
+  const saved = list('saved').find(({ end }) => end?.event === receipt?.event)?.sent;
+  const describeCopy = (to: string) => {
+    const epoch = (receipt?.value as Receipt)?.epoch;
+    const copy = list('replicate').find(
+      ({ sent }) =>
+        sent.to === to && (sent.body as Log).epoch >= epoch && run.getWhole(sent.body as Log).includes(id),
+    );
+    if (!copy) return 'had not been sent';
+    if (!entries.includes(copy.sent)) return 'not shown';
+    if (!isPast(copy.end)) return 'was still on its way';
+    return { lost: 'got lost', cut: 'hit the cut link', 'receiver down': `found ${to} down` }[copy.fate];
+  };
+  const claim = (source: string, holds: (...groups: string[]) => unknown): Claim => [
+    new RegExp(source.replaceAll('DB', '([ABC])')),
+    (...groups) => expect(holds(...groups)).toBeTruthy(),
+  ];
+  const claims = [
+    claim('After a failover, the shop sent the order to DB', (node) =>
+      run.choices.some(
+        (choice) => choice.at >= startUs && isPast(choice) && (choice.value as Primary).node === node,
+      ),
+    ),
+    claim('DB said “saved” without waiting for a replica', (node) => saved?.from === node && row === 0),
+    claim(
+      'DB said “saved” after DB had stored the order',
+      (node, replica) => saved?.from === node && replica !== node && has(replica, saved.event),
+    ),
+    claim('NAME waited ([\\d.]+ m?s)', (wait) => formatDuration((receipt?.at ?? 0) - startUs) === wait),
+    claim(
+      'DB answered the shop’s check, but was waiting for a replica’s “stored”',
+      (node) => own?.from === node && isStalled && entries.includes(own),
+    ),
+    claim(
+      'DB answered the shop’s check, so the shop sent its orders again',
+      (node) => own?.from === node && list('order').some(({ sent }) => sent.event === check?.end.event),
+    ),
+    claim(
+      'Only DB answered the shop’s check, and a failover needs both replicas',
+      (node) => check?.answered === node && !own && !check.choice && row === 2,
+    ),
+    claim('No database answered the shop’s check', () => check?.answered === ''),
+    claim(
+      'DB didn’t answer the shop’s check, so the shop chose DB',
+      (old, node) => check?.primary === old && !own && (check.choice?.value as Primary)?.node === node,
+    ),
+    claim('NAME hasn’t heard “saved”', () => !receipt),
+    claim(
+      'The shop rejected NAME’s order, because (\\d) orders were waiting',
+      (n) => Number(n) === waitingCount,
+    ),
+    claim(
+      'Only DB answered, and it lacked NAME’s saved order',
+      (node) => check?.answered === node && receipt && !has(node),
+    ),
+    claim(
+      'The shop didn’t replace DB, so DB and DB kept the order',
+      (old, a, b) => check?.primary === old && !check.choice && has(a) && has(b),
+    ),
+    ...['had not been sent', 'was still on its way', 'got lost', 'hit the cut link', 'found . down'].map(
+      (fate) =>
+        claim(
+          `DB took over without NAME’s saved order, whose copy (${fate})`,
+          (node, text) => loss?.node === node && describeCopy(node) === text,
+        ),
+    ),
+    claim(
+      'DB had the order, but didn’t answer the shop',
+      (node) => has(node) && !check?.answered.includes(node),
+    ),
+    claim('This failover lost (\\d+) orders', (count) => loss?.ids.length === Number(count)),
+  ];
+  const lostIds = failovers.flatMap(({ ids }) => ids);
+  const facts: TakeoverFacts = {
+    primary: failovers.at(-1)?.node ?? 'A',
+    saved: receipts
+      .slice(-5)
+      .map(({ value }) => ({ id: (value as Receipt).id, isLost: lostIds.includes((value as Receipt).id) })),
+    waitingCount,
+    lostCount: lostIds.length,
+    rejectedCount,
+  };
+  return { tags, claims, facts, confirmedAt: receipt?.at };
+}
+
+describe('the judge of takeovers', () => {
+  it('finds exactly the lost orders that the spec finds in the whole history', () => {
+    for (const run of runs) {
+      const { lost, failovers } = readRun(run);
+      const wrong = listFinalOutcomes(run).filter(({ status }) => status === 'wrong');
+      const explained = failovers.flatMap(({ ids }) => ids.slice(-20));
+      expect(new Set(wrong.map(toId))).toEqual(new Set(explained));
+      expect(run.facts.lostCount).toBe(lost.size);
+      expect(run.facts.waitingCount).toBeLessThanOrEqual(3);
+      if (run.row === 2) expect(lost.size).toBe(0);
+    }
+  });
+
+  it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
+    const seen = new Set<string>();
+    const known = new Set<string>(['no-crash', 'mass-loss', 'stalled', 'protected']);
+    for (const run of runs) {
+      const history = readRun(run);
+      for (const outcome of run.outcomes.keys()) {
+        const { tags, claims, facts, confirmedAt } = readOutcome(history, outcome, run.row);
+        expect([outcome.status, outcome.listTags(), outcome.moment.facts]).toEqual([tags[0], tags, facts]);
+        if (outcome.node) expect(outcome.endUs).toBe(confirmedAt ?? outcome.moment.view.at);
+        checkClaims(outcome.explain().text.replaceAll(getCustomer(toId(outcome)), 'NAME'), claims, seen);
+        for (const tag of tags) seen.add(tag);
+        for (const [pattern] of claims) known.add(pattern.source);
+      }
+    }
+    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
+  });
+});
+
+it('rejects no order at the longest copy delay, even if only C stores the copies', () => {
+  const { runs: recorded } = play(set('lag', 500), crash('B'), 20);
+  expect(recorded.flatMap(listFinalOutcomes).map(({ status }) => status)).not.toContain('error');
+});
