@@ -1,4 +1,4 @@
-/** The shop of the opening and the sandbox, and what both ask about its runs. */
+/** The shop of the opening, and what that puzzle asks about its runs. */
 
 import { adapt, keyMoment, ms, run, second, withoutNodes } from '#/course/author';
 import { lossSlider } from '#/protocols/checkout/scenarios/starting-small';

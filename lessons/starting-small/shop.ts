@@ -1,4 +1,4 @@
-/** The shop of the puzzles and the sandbox, and what they ask about its runs. */
+/** The shop of the puzzles, and what they ask about its runs. */
 
 import { adapt, keyMoment, now, run, second, withoutNodes } from '#/course/author';
 import { lossSlider } from '#/protocols/checkout/scenarios/starting-small';
@@ -46,8 +46,8 @@ export const hasPaidTwice = run.counts('chargedTwice', { atLeast: 1 });
 export const hasExtraParcel = run.counts('doubleParcels', { atLeast: 1 });
 export const isParcelMissing = run.counts('missing', { atLeast: 1 });
 export const hasKeys = now.params({ deduplicates: true });
-export const hasOutbox = now.params({ outbox: true });
-export const lostShip = { type: 'dropped', kind: 'ship' } as const;
+const hasOutbox = now.params({ outbox: true });
+const lostShip = { type: 'dropped', kind: 'ship' } as const;
 /** A node writes a note when it first needs a safeguard: a service at a repeat, and the shop usually at a timeout. */
 export const firstNote = (node: string) => ({ type: 'note', node }) as const;
 export const chargesAgain = keyMoment(

@@ -7,7 +7,7 @@ import { getEffects } from '#/engine/contracts/spec';
 import type { View } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import { type BusyShopState, getPurchaseTimerName } from './busy-shop';
-import { createReport, getPendingCustomers, PARCEL_DEADLINE_US, type Report } from './busy-shop-spec';
+import { createReport, type Report } from './busy-shop-spec';
 import { drawHarm, drawLabel, SLOW_CALL_US, type TextOptions } from './draw-harm';
 import { type CheckoutParams, DEFAULT_PARAMS } from './params';
 import { isSameOrder, type Order } from './types';
@@ -209,30 +209,6 @@ function drawDashboard({ at }: SceneRun, { errors, timeouts }: Report): Mark[] {
   ];
 }
 
-/** Draws the check of each order's charges and parcels, if the team has `metrics`, and no train needs its place. */
-function drawOrderCheck({ view, now }: SceneRun, { involved }: Report): Mark[] {
-  if (!getRunParams<CheckoutParams>(view).metrics || getRoleNodes(view, 'crowd').length > 1) return [];
-  const { wrongCharges, repeatedParcels, unshipped } = involved;
-  const pending = getPendingCustomers(view);
-  const overdue = unshipped.filter(
-    ({ value, at }) => !pending.has(value.from) || now - at > PARCEL_DEADLINE_US,
-  );
-  const hasFailed = wrongCharges.length + repeatedParcels.length + overdue.length > 0;
-  const text = hasFailed ? 'Check: alarm' : 'Check: OK';
-  return [
-    {
-      type: 'token',
-      at: [132, 12],
-      align: 'end',
-      text,
-      tone: hasFailed ? 'failed' : 'ok',
-      look: 'solid',
-      size: 15,
-      height: 23,
-    },
-  ];
-}
-
 /** Lists the patterns that the shop has at the moment, above its roof. Waiting workers say that a timeout is missing. */
 export function drawPatterns(run: SceneRun): Mark[] {
   const { at, view } = run;
@@ -304,5 +280,4 @@ export const incidentScene = createShopScene((run, report) => [
 export const dashboardScene = createShopScene((run, report) => [
   ...drawHarm(run, report),
   ...drawDashboard(run, report),
-  ...drawOrderCheck(run, report),
 ]);

@@ -36,9 +36,6 @@ const getOrdersInTransit = ({ messages }: View): readonly Order[] =>
     .map((message) => asMessage<CheckoutMessages>(message))
     .flatMap(({ kind, body }) => (kind === 'ship' ? [body] : []));
 
-/** After this time, the check of each order counts a parcel as missing, even if the shop is still trying. */
-export const PARCEL_DEADLINE_US = 4 * second;
-
 /** The safeguards that count toward `safeguards`: all except `metrics`. */
 const COUNTED_SAFEGUARDS: readonly Safeguard[] = ['timeouts', 'deduplicates', 'breaker', 'outbox', 'review'];
 
@@ -152,9 +149,6 @@ export function createReport(run: RunSnapshot) {
     unsaved: countByCustomer(unshipped.filter(({ value }) => !saved.has(value.from))).size,
     hasLateParcel: saves.some(({ value, at }) =>
       parcels.some((parcel) => parcel.value.from === value.from && parcel.at - at > params.timeoutUs),
-    ),
-    hasOverdueParcel: charges.some(({ value, at }) =>
-      parcels.some((parcel) => parcel.value.from === value.from && parcel.at - at > PARCEL_DEADLINE_US),
     ),
     /** Whether a crash of the shop has interrupted every paid order that isn't saved. */
     hasCrashedBeforeSaving: unshipped.every(

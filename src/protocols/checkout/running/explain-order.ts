@@ -48,9 +48,11 @@ export const isLost = ({ savedAt, parcelCount, isPending, ships }: TrackedOrder)
 
 export const countLost = (crash: Crash | undefined): number => crash?.erased.filter(isLost).length ?? 0;
 
-function describeDrop({ end }: Flight): string | undefined {
+/** Returns what became of a message that was dropped, as in “got lost”. */
+export function describeDrop({ end }: Flight): string | undefined {
   if (end?.type !== 'dropped') return undefined;
-  if (end.reason === 'receiver down') return `found the ${end.to} down`;
+  if (end.reason === 'receiver down')
+    return `found ${end.to === 'payments' ? 'Payments' : `the ${end.to}`} down`;
   return end.reason === 'cut' ? 'hit the cut link' : 'got lost';
 }
 

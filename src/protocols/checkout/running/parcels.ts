@@ -31,7 +31,8 @@ const module: ProtocolModule = {
   }),
 };
 
-const readCount = (value: number, tone: Reading['tone']): Reading => ({
+/** Reads a count, which has its tone only above 0. */
+export const readCount = (value: number, tone: Reading['tone']): Reading => ({
   value,
   text: String(value),
   tone: value > 0 ? tone : 'plain',

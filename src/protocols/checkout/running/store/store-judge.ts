@@ -1,0 +1,279 @@
+/** Follows each purchase to its charges and its parcel. It is wrong if it is paid twice, or paid and never shipped. */
+
+import { asMessage } from '#/engine/contracts/selectors';
+import { getMessageKey } from '#/engine/running/message-key';
+import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
+import type { Entry, EntryOf, Micros } from '#/engine/sim';
+import { second } from '#/engine/units';
+import { getOrderNumber } from '../../customer';
+import type { Order } from '../../types';
+import { describeDrop, type Flight } from '../explain-order';
+import {
+  explainPurchase,
+  getErrorReason,
+  hasArrived,
+  type PurchaseState,
+  type StoreParams,
+  type TrackedPurchase,
+} from './explain-purchase';
+import type { StoreMessages } from './roles';
+
+/**
+ * `admitted`: it got a worker.
+ * `impatient`: it is lost, although all its charges and receipts arrived, and no crash hit it.
+ * `crowded-out`: it found no free worker, while a worker was on its retry.
+ * `paid-twice`: Payments has charged it twice. `lost`: it is paid, and nothing can ship it.
+ * `repeated`: it is right, and Payments got its charge more than once.
+ * `no-sales`: it is at least the fifth error in a row for an order without a charge, with no charge in between.
+ * `unnoticed`: it is lost, and its customer saw no error.
+ * `caught` and `late`: the check has flagged it, and it is lost, or right.
+ */
+export type StoreTag =
+  | Status
+  | (
+      | 'admitted'
+      | 'impatient'
+      | 'crowded-out'
+      | 'paid-twice'
+      | 'lost'
+      | 'repeated'
+      | 'no-sales'
+      | 'unnoticed'
+      | 'caught'
+      | 'late'
+    );
+
+export interface StoreFacts {
+  /** The orders for which a worker waits, oldest first. */
+  readonly workers: readonly { readonly number: number; readonly isStuck: boolean }[];
+  /** These count orders. */
+  readonly paidCount: number;
+  readonly shippedCount: number;
+  readonly doubledCount: number;
+  readonly lostCount: number;
+  readonly errorCount: number;
+  /** Null without the check. */
+  readonly flaggedCount: number | null;
+  /** Flagged, and still without a parcel. */
+  readonly overdueCount: number;
+}
+
+/** With each new order, the check flags those that were paid this long ago, and have no parcel. */
+const DEADLINE_US = 3 * second;
+const NO_SALES_STREAK = 5;
+/** More than can be under way at once. */
+const RECENT_CALLS = 2;
+
+const STATUSES: Readonly<Record<PurchaseState, Status>> = {
+  unreached: 'error',
+  rejected: 'error',
+  unpaid: 'error',
+  waiting: 'unknown',
+  lost: 'wrong',
+  doubled: 'wrong',
+  shipped: 'right',
+};
+
+const isUnderWay = (flight: Flight | undefined) => flight !== undefined && !flight.end;
+
+const addCall = (calls: readonly Flight[], flight: Flight) => [
+  ...calls.filter(
+    (call, index) => index === 0 || call === calls.find(hasArrived) || index > calls.length - RECENT_CALLS,
+  ),
+  flight,
+];
+
+const hasCallUnderWay = ({ request, charges, ships }: TrackedPurchase) =>
+  [request, ...charges, ...charges.map(({ reply }) => reply), ...ships].some(isUnderWay);
+
+/** Returns undefined while the purchase takes its usual course, or is on its retry. */
+function getState(purchase: TrackedPurchase, params: StoreParams): PurchaseState | undefined {
+  const { request, ships, chargedAt, isHeld } = purchase;
+  const reason = getErrorReason(purchase);
+  if (request?.end?.type === 'dropped') return 'unreached';
+  if (reason && reason !== 'timeout') return 'rejected';
+  if (purchase.shippedAt !== undefined) return chargedAt.length > 1 ? 'doubled' : 'shipped';
+  const mayCallAgain = isHeld && params.timeouts && (ships.length === 0 || params.outbox);
+  if (!mayCallAgain && !hasCallUnderWay(purchase)) return chargedAt.length > 0 ? 'lost' : 'unpaid';
+  return mayCallAgain && (reason || ships.some(describeDrop)) ? 'waiting' : undefined;
+}
+
+function listTags(purchase: TrackedPurchase, state: PurchaseState, streak: number): StoreTag[] {
+  const { charges, ships, chargedAt, crashedAt, flaggedAt, workers } = purchase;
+  const reason = getErrorReason(purchase);
+  const [isLost, isRight] = [state === 'lost', state === 'shipped'];
+  const isUndisturbed = charges.every(({ reply }) => reply && hasArrived(reply));
+  const tags = {
+    admitted: charges.length > 0,
+    impatient: isLost && isUndisturbed && ships.length === 0 && crashedAt === undefined,
+    'crowded-out': reason === 'workers' && Boolean(workers?.retrying),
+    'paid-twice': chargedAt.length > 1,
+    lost: isLost,
+    repeated: isRight && charges.filter(hasArrived).length > 1,
+    'no-sales': streak >= NO_SALES_STREAK && chargedAt.length === 0 && (reason || state === 'unreached'),
+    unnoticed: isLost && !reason,
+    caught: isLost && flaggedAt !== undefined,
+    late: isRight && flaggedAt !== undefined,
+  };
+  return [
+    STATUSES[state],
+    ...Object.entries(tags).flatMap(([tag, holds]) => (holds ? (tag as StoreTag) : [])),
+  ];
+}
+
+export function createStoreJudge(
+  params: StoreParams,
+  report: (outcome: Outcome<StoreTag>) => void,
+): RunningJudge<StoreFacts> {
+  const purchases = new Map<number, TrackedPurchase>();
+  const flights = new Map<string, { readonly flight: Flight; readonly purchase: TrackedPurchase }>();
+  /** The latest message that arrived, which a reply in the same event is for. */
+  let delivered: Flight | undefined;
+  let streak = 0;
+  const counts = {
+    paidCount: 0,
+    shippedCount: 0,
+    doubledCount: 0,
+    lostCount: 0,
+    errorCount: 0,
+    overdueCount: 0,
+  };
+  let flaggedCount = 0;
+
+  const listAll = () => [...purchases.values()];
+  const isStuck = (purchase: TrackedPurchase) =>
+    !params.timeouts && !hasCallUnderWay(purchase) && !isUnderWay(purchase.ships[0]?.reply);
+  const isUnchecked = ({ chargedAt, shippedAt, flaggedAt }: TrackedPurchase) =>
+    params.metrics && chargedAt.length > 0 && shippedAt === undefined && flaggedAt === undefined;
+
+  function decide(purchase: TrackedPurchase, state: PurchaseState, nowUs: Micros): void {
+    const { op: id, node, at: startUs } = purchase.invoked;
+    const tags = listTags(purchase, state, streak);
+    const explain = explainPurchase(purchase, state, params);
+    report({ id, node, startUs, endUs: nowUs, status: STATUSES[state], listTags: () => tags, explain });
+  }
+
+  function judge(purchase: TrackedPurchase, nowUs: Micros): void {
+    const state = getState(purchase, params);
+    if (!state || state === purchase.state) return;
+    purchase.state = state;
+    if (state === 'lost') counts.lostCount++;
+    decide(purchase, state, nowUs);
+  }
+
+  function countError({ chargedAt }: TrackedPurchase): void {
+    counts.errorCount++;
+    streak = chargedAt.length === 0 ? streak + 1 : 0;
+  }
+
+  function onAnswered(purchase: TrackedPurchase, flight: Flight): void {
+    purchase.answer = flight;
+    purchase.hasWorker = false;
+    const reason = getErrorReason(purchase);
+    if (reason) countError(purchase);
+    purchase.isHeld &&= reason ? params.deduplicates : params.outbox;
+    if (reason !== 'workers') return;
+    const busy = listAll().filter(({ hasWorker }) => hasWorker);
+    purchase.workers = {
+      stuck: busy.filter(isStuck).length,
+      retrying: busy.filter(({ charges, ships }) => charges.length > 1 && ships.length === 0).length,
+    };
+  }
+
+  function onSent(sent: EntryOf<'sent'>): void {
+    const { kind, body } = asMessage<StoreMessages>(sent);
+    const purchase = purchases.get(body.orderNumber);
+    if (!purchase) return;
+    const flight: Flight = { sent };
+    flights.set(getMessageKey(sent), { flight, purchase });
+    if (kind === 'order') purchase.request = flight;
+    else if (kind === 'error' || kind === 'confirmed') onAnswered(purchase, flight);
+    else if (kind === 'charge' || kind === 'ship') {
+      if (purchase.callCount++ === 0) Object.assign(purchase, { isHeld: true, hasWorker: true });
+      if (kind === 'charge') purchase.charges = addCall(purchase.charges, flight);
+      else purchase.ships = addCall(purchase.ships, flight);
+    } else if (delivered) delivered.reply = flight;
+    judge(purchase, sent.at);
+  }
+
+  function onEnded(end: EntryOf<'delivered' | 'dropped'>): void {
+    const { flight, purchase } = flights.get(getMessageKey(end)) ?? {};
+    if (!flight || !purchase) return;
+    flights.delete(getMessageKey(end));
+    flight.end = end;
+    if (end.type === 'dropped' && end.kind === 'order') countError(purchase);
+    if (end.type === 'delivered') {
+      delivered = flight;
+      if (end.kind === 'shipped') purchase.isHeld = false;
+      const isIgnored =
+        end.kind === 'receipt' && !(purchase.isHeld && purchase.charges.at(-1)?.reply === flight);
+      // Otherwise, its receiver has yet to handle it.
+      if (!isIgnored) return;
+    }
+    judge(purchase, end.at);
+  }
+
+  function onPersisted({ key, value, at }: EntryOf<'persisted'>): void {
+    const purchase = purchases.get((value as Order).orderNumber);
+    if (purchase && key === 'charges') {
+      purchase.chargedAt = [...purchase.chargedAt, at];
+      counts[purchase.chargedAt.length === 1 ? 'paidCount' : 'doubledCount']++;
+      streak = 0;
+    } else if (purchase && key === 'parcels') {
+      purchase.shippedAt = at;
+      counts.shippedCount++;
+      if (purchase.flaggedAt !== undefined) counts.overdueCount--;
+    }
+  }
+
+  function onShopCrashed(at: Micros): void {
+    for (const purchase of listAll().filter(({ isHeld }) => isHeld)) {
+      const isSaved = purchase.ships.length > 0;
+      if (!isSaved && (!purchase.state || purchase.state === 'waiting')) purchase.crashedAt = at;
+      purchase.isHeld = isSaved && params.outbox;
+      purchase.hasWorker = false;
+      judge(purchase, at);
+    }
+  }
+
+  function onInvoked(invoked: EntryOf<'invoked'>): void {
+    for (const purchase of listAll()) {
+      const { number, state, chargedAt, isHeld } = purchase;
+      if (isUnchecked(purchase) && invoked.at - (chargedAt[0] ?? 0) >= DEADLINE_US) {
+        purchase.flaggedAt = invoked.at;
+        flaggedCount++;
+        counts.overdueCount++;
+        if (state) decide(purchase, state, invoked.at);
+      }
+      if (state && state !== 'waiting' && !isHeld && !isUnchecked(purchase)) purchases.delete(number);
+    }
+    const number = getOrderNumber(invoked.op);
+    purchases.set(number, {
+      invoked,
+      number,
+      charges: [],
+      ships: [],
+      callCount: 0,
+      isHeld: false,
+      hasWorker: false,
+      chargedAt: [],
+    });
+  }
+
+  return {
+    onEntry(entry: Entry) {
+      if (entry.type === 'invoked') onInvoked(entry);
+      else if (entry.type === 'sent') onSent(entry);
+      else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
+      else if (entry.type === 'persisted') onPersisted(entry);
+      else if (entry.type === 'crashed' && entry.node === 'shop') onShopCrashed(entry.at);
+    },
+    getFacts: () => ({
+      ...counts,
+      flaggedCount: params.metrics ? flaggedCount : null,
+      workers: listAll()
+        .filter(({ hasWorker }) => hasWorker)
+        .map((purchase) => ({ number: purchase.number, isStuck: isStuck(purchase) })),
+    }),
+  };
+}

@@ -1,0 +1,327 @@
+import { group, range } from 'd3-array';
+import { describe, expect, it } from 'vitest';
+import { createSnapshot } from '#/engine/results/snapshot';
+import { createEndlessSimulation, type KeptOutcome } from '#/engine/running/endless-run';
+import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
+import type { Change, Design } from '#/engine/running/session';
+import {
+  type Claim,
+  checkClaims,
+  checkLimit,
+  type TracedMessage,
+  traceMessages,
+} from '#/engine/running/trace-oracle.fixture';
+import type { Entry, HistoryEvent, Json } from '#/engine/sim';
+import { formatDuration } from '#/engine/text';
+import { createReport, incidentSpec } from '../../busy-shop-spec';
+import type { Order } from '../../types';
+import { createStore } from './store';
+import type { StoreFacts } from './store-judge';
+
+const KEYS = { timeouts: true, deduplicates: true };
+const RELEASES: readonly Design[] = [
+  { params: {} },
+  { params: { timeouts: true, tries: 1 } },
+  { params: { timeouts: true } },
+  { params: KEYS },
+];
+const CHECKS: readonly Design[] = [
+  { params: { ...KEYS, metrics: true } },
+  { params: { ...KEYS, metrics: true, outbox: true } },
+];
+const releases = createStore({ lossyService: 'payments', dashboard: false });
+const checks = createStore({ lossyService: 'warehouse', dashboard: true });
+const DROP = '(got lost|hit the cut link|found [\\w ]+ down)';
+
+const crash = (node: string): Change => ({ type: 'crash', node });
+const set = (slider: string, value: number): Change => ({ type: 'set', slider, value });
+
+/** Random play seldom has a long outage. A number waits for that many gaps. */
+const SCRIPTS: readonly (readonly (Change | number)[])[] = [
+  [crash('warehouse'), 24, crash('shop'), 2],
+  [set('delay', 1300), 8, crash('payments'), 14, crash('shop'), 1],
+  [set('loss', 30), 12],
+  [set('delay', 1300), crash('warehouse'), 6, { type: 'repair' }, crash('shop'), { type: 'repair' }, 4],
+];
+
+const runs = (
+  [
+    [releases, RELEASES],
+    [checks, CHECKS],
+  ] as const
+).flatMap(([system, designs]) => {
+  const scripted = SCRIPTS.map((steps) => {
+    const recording = recordSession(system, designs);
+    for (const step of [2, ...steps, { type: 'repair' } as const, 12])
+      if (typeof step === 'number') for (const _ of range(2 * step)) recording.waitGaps(1 / 2);
+      else recording.session.apply(step);
+    return recording;
+  });
+  return [...range(12).map((seed) => playRandomly(system, designs, seed)), ...scripted].flatMap(
+    ({ session, runs: recorded }) =>
+      recorded.map((run, row) => ({
+        ...run,
+        system,
+        params: designs[row]?.params ?? {},
+        facts: session.runs[row]?.getMoment().facts as StoreFacts,
+        openIds: session.runs[row]?.openRequests.map(({ id }) => id) ?? [],
+        nowUs: session.nowUs,
+      })),
+  );
+});
+type Run = (typeof runs)[number];
+
+const getNumber = (value: Json) => (value as Order).orderNumber;
+const toNumber = (id: string) => Number(id.split('/')[1]);
+const isDelivered = ({ fate }: TracedMessage) => fate === 'delivered';
+
+function describeFate({ sent, fate }: TracedMessage) {
+  const name = sent.to === 'payments' ? 'Payments' : `the ${sent.to}`;
+  return { lost: 'got lost', cut: 'hit the cut link', 'receiver down': `found ${name} down` }[fate];
+}
+
+/** Rebuilds the orders as they were after an event, from the raw trace. What the shop will do is read from its timers and disk. */
+function createOracle({ trace, params }: Run) {
+  const messages = group(
+    traceMessages(trace),
+    ({ sent }) => getNumber(sent.body),
+    ({ sent }) => sent.kind,
+  );
+  const writes = trace.filter((entry) => entry.type === 'persisted');
+  const writesByNumber = group(writes, ({ value }) => getNumber(value));
+  const timers = group(
+    trace.filter((entry) => 'name' in entry),
+    ({ name }) => Number(name.split(' ').at(-1)),
+  );
+  const outboxes = writes.filter(({ key }) => key === 'outbox');
+  const crashes = trace.filter(({ type, node }) => type === 'crashed' && node === 'shop');
+  const invocations = trace.filter(({ type }) => type === 'invoked');
+
+  function readOrder(number: number, event: number) {
+    const isPast = (entry: Entry | undefined) => entry !== undefined && entry.event <= event;
+    const list = (kind: string) =>
+      (messages.get(number)?.get(kind) ?? [])
+        .filter(({ sent }) => isPast(sent))
+        .map((message) =>
+          isPast(message.end) ? message : { ...message, end: undefined, fate: 'under way' },
+        );
+    const find = (key: string) =>
+      (writesByNumber.get(number) ?? []).filter((write) => write.key === key && isPast(write));
+    const [[request], charges, receipts, ships, [error]] = [
+      list('order'),
+      list('charge'),
+      list('receipt'),
+      list('ship'),
+      list('error'),
+    ];
+    const [payments, [lamp], [save]] = [find('charges'), find('parcels'), find('orders')];
+    const findCrash = (since: Entry | undefined) =>
+      crashes.find((other) => since && other.id > since.id && isPast(other));
+    const timer = timers.get(number)?.findLast(isPast);
+    const hasTimer = timer?.type === 'timer set' && !findCrash(timer);
+    const isInOutbox = ((outboxes.findLast(isPast)?.value ?? []) as Json[]).map(getNumber).includes(number);
+    const hasWorker =
+      charges.length > 0 && !error && list('confirmed').length === 0 && !findCrash(charges[0]?.sent);
+    const isMoving = [...list('order'), ...charges, ...receipts, ...ships].some(({ end }) => !end);
+    const isTrying = isInOutbox || (hasTimer && !save);
+    const flag = invocations.find(
+      ({ at }) => params.metrics && payments[0] && at >= payments[0].at + 3_000_000,
+    );
+    const isUnreached = request !== undefined && describeFate(request) !== undefined;
+    return {
+      number,
+      request,
+      charges,
+      receipts,
+      ships,
+      payments,
+      lamp,
+      save,
+      error,
+      hasTimer,
+      hasWorker,
+      isInOutbox,
+      isTrying,
+      isUnreached,
+      startUs: invocations[number - 1]?.at ?? 0,
+      reason: (error?.sent.body as { reason?: string })?.reason,
+      failure: isUnreached ? request.end : error?.sent,
+      eraser:
+        !save && (timer?.type === 'timer set' || !params.timeouts)
+          ? findCrash(charges.at(-1)?.sent)
+          : undefined,
+      isStuck: hasWorker && !hasTimer && !isMoving && list('shipped').every(({ end }) => end),
+      isLost: payments.length > 0 && !lamp && !isTrying && !isMoving,
+      isFlagged: isPast(flag) && (lamp?.id ?? Infinity) > (flag?.id ?? 0),
+    };
+  }
+
+  return (event: number) =>
+    invocations.filter((entry) => entry.event <= event).map((_, index) => readOrder(index + 1, event));
+}
+type OracleOrder = ReturnType<ReturnType<typeof createOracle>>[number];
+
+const countRetrying = (orders: readonly OracleOrder[]) =>
+  orders.filter(({ hasWorker, charges, save }) => hasWorker && charges.length > 1 && !save).length;
+
+function listClaims(order: OracleOrder, orders: readonly OracleOrder[], outcome: KeptOutcome): Claim[] {
+  const { charges, receipts, ships, payments, lamp, save, error } = order;
+  const { entries } = outcome.explain();
+  /** A message that a sentence names must be in the lanes. */
+  const hasShownFate = (list: readonly TracedMessage[], fate: string) =>
+    list.some((message) => entries.includes(message.sent) && describeFate(message) === fate);
+  const count = (holds: (other: OracleOrder) => unknown) => String(orders.filter(holds).length);
+  const claim = (source: string, holds: (...groups: string[]) => unknown): Claim => [
+    new RegExp(source),
+    (...groups) => expect(holds(...groups)).toBeTruthy(),
+  ];
+  const isLate = ({ sent, end, fate }: TracedMessage) => {
+    const charge = charges.find((other) => other.end?.event === sent.event);
+    const waitUs = (end?.at ?? outcome.endUs) - (charge?.sent.at ?? Infinity);
+    return entries.includes(sent) && ['delivered', 'under way'].includes(fate) && waitUs >= 1_000_000;
+  };
+  return [
+    claim('Order #N found the shop down', () => order.isUnreached),
+    claim(
+      '(\\d) charges had no receipt yet, which is the limit',
+      (n) => n === count((other) => other.hasTimer && !other.save),
+    ),
+    claim(
+      'The outbox had reached its limit of (\\d+) orders',
+      (n) => Number(n) <= Number(count(({ isInOutbox }) => isInOutbox)),
+    ),
+    claim('All (\\d) workers were busy', (n) => n === count(({ hasWorker }) => hasWorker)),
+    claim('(\\d) of them for ever', (n) => n === count(({ isStuck }) => isStuck)),
+    claim('(\\d) of them with a retry', (n) => Number(n) === countRetrying(orders)),
+    claim('The shop rejected #N', () => error && charges.length === 0),
+    claim(`The “ship” for #N ${DROP}`, (fate) => hasShownFate(ships.slice(0, 1), fate)),
+    claim(`A charge for #N ${DROP}`, (fate) => hasShownFate(charges, fate)),
+    claim(`A receipt for #N ${DROP}`, (fate) => hasShownFate(receipts, fate)),
+    claim('A receipt for #N missed the timeout of 1 s', () => receipts.some(isLate)),
+    claim('The shop crashed before it had a receipt, and forgot #N', () => order.eraser),
+    claim('Without a timeout, its worker waits for ever', () => order.isStuck),
+    claim('The customer paid nothing, and gets no lamp', () => payments.length === 0 && !order.isTrying),
+    claim('The customer paid, and gets no lamp', () => payments.length === 1 && order.isLost),
+    claim('The customer paid twice, and gets no lamp', () => payments.length === 2 && order.isLost),
+    claim('The shop has saved the order, and keeps trying', () => order.isInOutbox),
+    claim('The shop keeps asking, with the same key', () => order.hasTimer && !save),
+    claim('The retry had no key, so the customer paid twice', () => payments.length === 2),
+    claim('Payments knew the repeat by its key', () => receipts.length > 1 && payments.length === 1),
+    claim(
+      'The customer paid once, and the lamp left after ([\\d.]+ m?s)',
+      (wait) => payments.length === 1 && formatDuration((lamp?.at ?? 0) - order.startUs) === wait,
+    ),
+    claim('The check flagged it', () => order.isFlagged),
+    claim('though it caused no error', () => !order.failure),
+    claim('The dashboard counted no error for it', () => !order.failure),
+    claim('The customer saw an error', () => error),
+  ];
+}
+
+function listTags(order: OracleOrder, orders: readonly OracleOrder[]): string[] {
+  const { charges, receipts, payments, lamp, isLost, isFlagged, failure } = order;
+  const isRight = lamp !== undefined && payments.length === 1;
+  // A charge, or an error for an order that has one, ends a series of failures.
+  const breaks = orders.flatMap((other) => [
+    ...other.payments,
+    ...(other.payments[0] && other.failure ? [other.failure] : []),
+  ]);
+  const lastBreak = Math.max(0, ...breaks.map(({ id }) => id));
+  const streak = orders.filter((other) => (other.failure?.id ?? 0) > lastBreak).length;
+  const isUndisturbed = receipts.length === charges.length && receipts.every(isDelivered);
+  const tags = {
+    right: isRight,
+    wrong: isLost || payments.length > 1,
+    unknown: !lamp && order.isTrying,
+    error: payments.length === 0 && !order.isTrying,
+    admitted: charges.length > 0,
+    impatient: isLost && isUndisturbed && !order.save && !order.eraser,
+    'crowded-out': order.reason === 'workers' && countRetrying(orders) > 0,
+    'paid-twice': payments.length > 1,
+    lost: isLost,
+    repeated: isRight && receipts.length > 1,
+    'no-sales': failure && payments.length === 0 && streak >= 5,
+    unnoticed: isLost && !failure,
+    caught: isLost && isFlagged,
+    late: isRight && isFlagged,
+  };
+  return Object.entries(tags).flatMap(([tag, holds]) => (holds ? tag : []));
+}
+
+describe('the judge of the store', () => {
+  it('finds exactly the lost orders and double charges that the spec finds in the whole history', () => {
+    for (const { system, ...run } of runs) {
+      const history: HistoryEvent[] = [];
+      const simulation = createEndlessSimulation(system, run.params, { trace: null, history });
+      for (const entry of run.trace) {
+        if (entry.type !== 'command') continue;
+        while (simulation.index < entry.event - 1) simulation.next();
+        expect(simulation.apply(entry.command, entry.at)).toBeNull();
+      }
+      while ((simulation.nextAt() ?? Infinity) <= run.nowUs) simulation.next();
+      const state = { view: simulation.view(), history, metrics: null };
+      const report = createReport(createSnapshot(system.scenario, system.module, incidentSpec, state, false));
+      const listNumbers = (effects: readonly { value: Order }[]) =>
+        effects
+          .map(({ value }) => value.orderNumber)
+          .filter((number) => !run.openIds.map(toNumber).includes(number));
+      const lost = new Set(listNumbers(report.involved.unshipped));
+      const wrong = listFinalOutcomes(run).filter(({ status }) => status === 'wrong');
+      expect(new Set(wrong.map(({ id }) => toNumber(id)))).toEqual(
+        new Set([...lost, ...listNumbers(report.involved.wrongCharges)]),
+      );
+      expect(run.facts).toMatchObject({
+        lostCount: lost.size,
+        doubledCount: report.chargedTwice,
+        paidCount: report.paid,
+        shippedCount: report.shipped,
+      });
+      expect(report.doubleParcels).toBe(0);
+      expect(run.openIds.length).toBeLessThanOrEqual(2);
+      if (run.params.deduplicates) expect(report.chargedTwice).toBe(0);
+    }
+  });
+
+  it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
+    const seen = new Set<string>();
+    const known = new Set([
+      'impatient',
+      'crowded-out',
+      'repeated',
+      'no-sales',
+      'unnoticed',
+      'caught',
+      'late',
+    ]);
+    for (const run of runs) {
+      const readOrders = createOracle(run);
+      for (const outcome of run.outcomes.keys()) {
+        const orders = readOrders(outcome.moment.view.index);
+        const order = orders[toNumber(outcome.id) - 1] as OracleOrder;
+        const tags = listTags(order, orders);
+        expect([outcome.status, outcome.listTags()]).toEqual([tags[0], tags]);
+        const count = (holds: (other: OracleOrder) => unknown) => orders.filter(holds).length;
+        expect(outcome.moment.facts).toEqual({
+          workers: orders
+            .filter(({ hasWorker }) => hasWorker)
+            .map(({ number, isStuck }) => ({ number, isStuck })),
+          paidCount: count(({ payments }) => payments.length > 0),
+          shippedCount: count(({ lamp }) => lamp),
+          doubledCount: count(({ payments }) => payments.length > 1),
+          lostCount: count(({ isLost }) => isLost),
+          errorCount: count(({ failure }) => failure),
+          flaggedCount: run.params.metrics ? count(({ isFlagged }) => isFlagged) : null,
+          overdueCount: count(({ isFlagged, lamp }) => isFlagged && !lamp),
+        });
+        const claims = listClaims(order, orders, outcome);
+        checkClaims(outcome.explain().text.replaceAll(`#${order.number}`, '#N'), claims, seen);
+        for (const tag of tags) seen.add(tag);
+        for (const [pattern] of claims) known.add(pattern.source);
+      }
+    }
+    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
+  });
+});
+
+it('says that Payments crosses the timeout exactly where an order goes unanswered', () =>
+  checkLimit(releases, RELEASES, 'delay'));
