@@ -1,4 +1,4 @@
-/** The system and the conditions that the puzzles and the sandbox share. */
+/** The system and the conditions that the puzzles share. */
 
 import { bothWays, keyMoment, latency, ms, not, now, range, run, second, slider } from '#/course/author';
 import scenario from './scenario';
