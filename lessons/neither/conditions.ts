@@ -1,4 +1,4 @@
-/** What the puzzles and the sandbox ask about a run, and the key moments that they share. */
+/** What the puzzles and the timeline ask about a run, and the key moments that the puzzles share. */
 
 import { keyMoment, now, run } from '#/course/author';
 

@@ -15,7 +15,7 @@ import scenario from '#/protocols/rpc/scenarios/neither';
 
 export default scenario;
 
-/** For the puzzles and the sandbox. */
+/** For the puzzles. */
 export const compactScenario = {
   ...scenario,
   scene: 'compact-charge',

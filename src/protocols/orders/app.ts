@@ -62,7 +62,7 @@ function updateRtt(rtt: RttEstimate | null, sampleUs: number): RttEstimate {
 }
 
 /** Returns whether to resend an order after a timeout. */
-function shouldRetry({ sends: retryPolicy, retries }: OrdersParams, attempts: number): boolean {
+export function shouldRetry({ sends: retryPolicy, retries }: OrdersParams, attempts: number): boolean {
   switch (retryPolicy) {
     case 'once':
       return false;

@@ -1,0 +1,65 @@
+import { definePlayground, ms } from '#/course/author';
+import { charges } from '#/protocols/orders/running/streams';
+
+export default definePlayground({
+  system: charges,
+  rows: [
+    {
+      id: 'once',
+      label: 'Ask once',
+      rule: 'The browser waits 200 ms for a receipt.',
+      params: {},
+    },
+    {
+      id: 'wait',
+      label: 'Wait longer',
+      rule: 'The browser waits 500 ms for a receipt.',
+      params: { timeoutUs: 500 * ms },
+    },
+    {
+      id: 'again',
+      label: 'Ask again',
+      rule: 'It waits 200 ms, and then asks once more.',
+      params: { sends: 'with retries' },
+    },
+  ],
+  sliders: ['loss', 'delay'],
+  meters: [
+    { type: 'gauge', gauge: 'doubled', label: 'paid twice' },
+    { type: 'gauge', gauge: 'unknown', label: 'unknown' },
+  ],
+  goals: [
+    {
+      id: 'only-waiting',
+      text: 'Make “Wait longer” the only browser with a receipt and just one charge.',
+      hint: 'Raise the delay a little, so that a round trip takes between 200 and 500 ms.',
+      conclusion: 'Waiting helps if a receipt is only slow. Asking again cost another $10.',
+      needs: [
+        { row: 'wait', tag: 'right' },
+        { row: 'once', tag: 'unknown', isSameRequest: true },
+        { row: 'again', tag: 'wrong', isSameRequest: true },
+      ],
+      solution: [{ type: 'set', slider: 'delay', value: 150 }],
+    },
+    {
+      id: 'two-silences',
+      text: 'Now beat “Wait longer”: show “no answer” above both $10 and $0.',
+      hint: 'Lose about half of the messages. Then wait, until both are among the four payments that you see.',
+      conclusion: 'Even after a long wait, “no answer” can mean paid or not paid.',
+      needs: [{ row: 'wait', tag: 'two-silences' }],
+      solution: [{ type: 'set', slider: 'loss', value: 50 }],
+    },
+    {
+      id: 'twice-in-silence',
+      text: 'Leave all three browsers with “no answer”, while one of them pays $20.',
+      hint: 'No message has to get lost. Raise the delay, until a round trip takes longer than 500 ms.',
+      conclusion: 'Without a retry, Nora paid only once. The price: an unknown outcome, to check later.',
+      needs: [
+        { row: 'again', tag: 'silent-twice' },
+        { row: 'once', tag: 'silent-once', isSameRequest: true },
+        { row: 'wait', tag: 'silent-once', isSameRequest: true },
+      ],
+      solution: [{ type: 'set', slider: 'delay', value: 270 }],
+    },
+  ],
+});

@@ -1,0 +1,174 @@
+/** Says what became of an order, from its own tries and the crash that it met. */
+
+import type { Explanation } from '#/engine/running/running-system';
+import type { Entry, EntryOf, Micros } from '#/engine/sim';
+import { capitalize, formatDuration } from '#/engine/text';
+import type { StreamParams } from './roles';
+import type { AppStatus, Story } from './story';
+
+interface Flight {
+  readonly sent: EntryOf<'sent'>;
+  end?: EntryOf<'delivered' | 'dropped'>;
+}
+
+export interface Crash {
+  readonly at: Micros;
+  /** The orders whose work it erased, and that were confirmed all the same. */
+  unpaidCount: number;
+}
+
+export interface Try extends Flight {
+  readonly attempt: number;
+  reply?: Flight;
+  keyAt?: Micros;
+  /** `nth` counts the order's ledger entries, from 1. */
+  work?: { readonly entry: Entry; readonly nth: number };
+  /** It ended this try at the server, before the reply. */
+  crash?: Crash;
+}
+
+/** `extra`: done more than once. `unpaid`: confirmed, but never done. `mislabelled`: done, but shown as failed. */
+export type Harm = 'extra' | 'lost' | 'unpaid' | 'mislabelled';
+
+export interface TrackedOrder {
+  readonly invoked: EntryOf<'invoked'>;
+  readonly number: number;
+  /** The first few, those that decided something, and those that haven't ended. */
+  tries: readonly Try[];
+  tryCount: number;
+  workCount: number;
+  hasKey: boolean;
+  status: AppStatus;
+  /** The answer or timeout that has ended the app's waiting. */
+  ending?: Entry;
+  /** The try whose reply the app has accepted. */
+  answered?: Try;
+  /** The first try that the server recognised as a repeat, and the first that a crash ended. */
+  recognised?: Try;
+  erased?: Try;
+  /** The newest order that was done before this one, if it is newer. */
+  overtaker?: { readonly number: number; readonly at: Micros };
+  harm?: Harm;
+  /** For an order that the app has rejected: those that it was waiting for. */
+  blockers?: readonly { readonly number: number; readonly at: Micros }[];
+}
+
+type LaneMark = Explanation['marks'][number];
+
+const findWork = ({ tries }: TrackedOrder, nth: number) => tries.find(({ work }) => work?.nth === nth);
+
+/** Returns how long the app had a confirmation before the work was done, or else 0. */
+export function getLeadUs(order: TrackedOrder): Micros {
+  const workAt = findWork(order, 1)?.work?.entry.at ?? 0;
+  return order.status === 'confirmed' ? Math.max(0, workAt - (order.ending?.at ?? 0)) : 0;
+}
+
+/** Whether the server did the work after it had sent the refusal that the app shows. */
+export const isDoneAfterRefusal = (order: TrackedOrder): boolean =>
+  order.status === 'wrong-address' &&
+  (findWork(order, 1)?.work?.entry.id ?? 0) > (order.answered?.reply?.sent.id ?? 0);
+
+export function createExplainer(story: Story, { timeoutUs, deduplication, sends }: StreamParams) {
+  const { client, server, nouns } = story;
+  const nameTry = (one: Try | undefined) =>
+    sends === 'once' ? `the ${nouns.request}` : `try ${one?.attempt}`;
+
+  function describeDrop({ end }: Flight): string | undefined {
+    if (end?.type !== 'dropped') return undefined;
+    if (end.reason === 'receiver down') return `found ${server.name} down`;
+    return end.reason === 'cut' ? 'hit the cut link' : 'got lost';
+  }
+
+  /** Says why a try got no answer within its timeout. */
+  function describeFailure(failed: Try): string {
+    if (describeDrop(failed)) return `${nameTry(failed)} ${describeDrop(failed)}`;
+    if (failed.crash)
+      return `${server.name} crashed ${deduplication === 'with the work' ? 'before the commit' : 'between its two writes'}`;
+    const drop = failed.reply && describeDrop(failed.reply);
+    if (drop) return `the ${nouns.reply}${sends === 'once' ? '' : ` for ${nameTry(failed)}`} ${drop}`;
+    return `the round trip took longer than the timeout of ${formatDuration(timeoutUs)}`;
+  }
+
+  function listCauses(order: TrackedOrder): (string | undefined)[] {
+    const { tries, status, harm, answered, erased } = order;
+    const describeAll = (failed: readonly Try[]) => [...new Set(failed.map(describeFailure))].join(', and ');
+    if (status === 'timed-out') return [describeAll(tries)];
+    if (harm === 'extra')
+      return [
+        describeAll(tries.filter(({ work }) => work).slice(0, 1)),
+        deduplication === 'never'
+          ? `${server.name} took each copy for a new ${nouns.order}`
+          : `${nameTry(findWork(order, 2))} found no key`,
+      ];
+    if (harm === 'unpaid') {
+      const count = erased?.crash?.unpaidCount ?? 0;
+      const total = count > 1 ? `, which has left ${count} pizzas unpaid` : '';
+      return [`${erased && describeFailure(erased)}${total}`, `${nameTry(answered)} found the key`];
+    }
+    if (harm === 'mislabelled') {
+      const [posted, refused] = [nameTry(findWork(order, 1)), nameTry(answered)];
+      return [
+        isDoneAfterRefusal(order)
+          ? `${server.name} refused ${refused}, but comments opened again, and it posted ${posted}`
+          : `${server.name} posted ${posted}, but comments closed, and it refused ${refused}`,
+      ];
+    }
+    if (getLeadUs(order) > 0)
+      return [
+        `${nameTry(answered)} found the key, and its receipt came ${formatDuration(getLeadUs(order))} before the charge`,
+      ];
+    return [
+      order.tryCount > 1 || status === 'pending' ? describeAll(tries.slice(0, 1)) : undefined,
+      order.recognised && `${server.name} knew the ${nouns.key} of ${nameTry(order.recognised)}`,
+    ];
+  }
+
+  function describeOrder(order: TrackedOrder): string {
+    const { invoked, status, ending, harm, overtaker } = order;
+    if (order.blockers)
+      return `${capitalize(client.name)} already had ${order.blockers.length} ${nouns.order}s without an answer, which is its limit. It never sent #${order.number}.`;
+    const wait = ending ? ` after ${formatDuration(ending.at - invoked.at)}` : '';
+    const result = `${client.name} ${story.statuses[status].verb}${wait}, ${ending && harm && harm !== 'lost' ? 'but' : 'and'} ${story.describeWork(order.workCount)}`;
+    const overtaking = overtaker && !harm ? story.describeOvertaking?.(overtaker.number) : undefined;
+    return [...listCauses(order), result, overtaking]
+      .flatMap((text) => (text ? `${capitalize(text)}.` : []))
+      .join(' ');
+  }
+
+  function listMarks(order: TrackedOrder): LaneMark[] {
+    const { tries, status, ending, harm, overtaker, recognised, erased } = order;
+    const marks: LaneMark[] = [];
+    const add = (node: string, at: Micros | undefined, label: string, tone: LaneMark['tone']) =>
+      at !== undefined && marks.push({ node, at, label, tone });
+    for (const { work, keyAt } of tries) {
+      const isAgain = (work?.nth ?? 0) > 1;
+      add('server', work?.entry.at, story.workLabels[isAgain ? 1 : 0], isAgain ? 'harm' : 'stored');
+      if (deduplication !== 'with the work') add('server', keyAt, 'key', 'stored');
+    }
+    // A repeat that waits for a transaction is recognised at the commit, which has its mark.
+    if (recognised?.reply?.sent.at === recognised?.end?.at)
+      add('server', recognised?.end?.at, 'known', 'plain');
+    add('server', erased?.crash?.at, 'crash', 'fault');
+    if (story.describeOvertaking && !harm) add('server', overtaker?.at, `#${overtaker?.number}`, 'plain');
+    const isFalse = harm === 'mislabelled' || harm === 'unpaid';
+    const tone = status === 'confirmed' ? 'ok' : 'waiting';
+    add('client', ending?.at, story.statuses[status].label, isFalse ? 'harm' : tone);
+    for (const { number, at } of order.blockers ?? []) add('client', at, `#${number}`, 'plain');
+    if (order.blockers) add('client', order.invoked.at, 'rejected', 'waiting');
+    return marks;
+  }
+
+  /** Returns the explanation of the order as it is now. Messages that are still under way get their ends later. */
+  return function explainOrder(order: TrackedOrder): () => Explanation {
+    const text = describeOrder(order);
+    const marks = listMarks(order);
+    const flights = order.tries.flatMap((one) => [one, one.reply ?? []].flat());
+    const omitsRepeats = order.tryCount > order.tries.length;
+    return () => ({
+      text,
+      omitsRepeats,
+      marks,
+      entries: flights.flatMap(({ sent, end }) => [sent, end ?? []].flat()),
+    });
+  };
+}

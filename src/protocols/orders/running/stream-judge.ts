@@ -1,0 +1,284 @@
+/** Follows each order through its tries, and compares what the app shows with what the server has done. */
+
+import { asMessage } from '#/engine/contracts/selectors';
+import { getMessageKey } from '#/engine/running/message-key';
+import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
+import type { Entry, EntryOf, Micros } from '#/engine/sim';
+import { shouldRetry } from '../app';
+import {
+  type Crash,
+  createExplainer,
+  getLeadUs,
+  type Harm,
+  isDoneAfterRefusal,
+  type TrackedOrder,
+  type Try,
+} from './explain-order';
+import {
+  getOrderNumber,
+  MAX_PENDING,
+  type StreamDisk,
+  type StreamMessages,
+  type StreamParams,
+  type TryId,
+} from './roles';
+import type { Story } from './story';
+
+/**
+ * `silent-…`: the app gave up, and the work was done never, once or more often.
+ * `two-silences`: of this order and another on the stage, one is `silent-never` and one `silent-once`.
+ * `done-once`: the work was done exactly once so far.
+ * `overtaken`: it is right, but a newer order was done first.
+ * `early`: its confirmation arrived before its work was done.
+ * `two-unpaid`: it is one of at least two orders that one crash has left unpaid.
+ * `done-after-refusal`: the work followed the refusal that the app shows.
+ */
+export type StreamTag =
+  | Status
+  | Harm
+  | `silent-${'never' | 'once' | 'twice'}`
+  | 'two-silences'
+  | 'done-once'
+  | 'overtaken'
+  | 'early'
+  | 'two-unpaid'
+  | 'done-after-refusal';
+
+export interface ShownOrder extends Pick<TrackedOrder, 'number' | 'status' | 'workCount' | 'hasKey'> {
+  readonly harm: Harm | null;
+}
+
+export interface StreamFacts {
+  /** The orders with the latest news, by number. */
+  readonly shown: readonly ShownOrder[];
+  /** Totals. All count orders, except for `surplus`, which is work beyond an order's first, and `repeats`, which are tries. */
+  readonly counts: Readonly<Record<Harm | 'unknown' | 'surplus' | 'repeats', number>>;
+  /** The orders that the app is repeating now. */
+  readonly overdueCount: number;
+  /** The latest confirmations, and how long each took. */
+  readonly waits: readonly { readonly at: Micros; readonly waitUs: Micros }[];
+}
+
+/** An explanation draws this many first tries, and this many that did the work. */
+const FIRST_TRIES = 3;
+const MAX_WORKS = 4;
+
+const isAtServer = ({ end, reply, crash }: Try) => end?.type === 'delivered' && !reply && !crash;
+const hasEnded = ({ end, reply, crash }: Try) => end?.type === 'dropped' || !!crash || !!reply?.end;
+
+function findHarm({ status, workCount, tries }: TrackedOrder, { timeoutHarm }: Story): Harm | undefined {
+  if (workCount > 1) return 'extra';
+  if (status === 'confirmed') return workCount === 0 && !tries.some(isAtServer) ? 'unpaid' : undefined;
+  if (status === 'pending') return undefined;
+  if (workCount === 0) return timeoutHarm === 'lost' && tries.every(hasEnded) ? 'lost' : undefined;
+  return timeoutHarm === 'mislabelled' ? 'mislabelled' : undefined;
+}
+
+function getStatus({ harm, status, tryCount }: TrackedOrder): Status {
+  if (harm) return 'wrong';
+  if (tryCount === 0 || status === 'wrong-address') return 'error';
+  return status === 'confirmed' ? 'right' : 'unknown';
+}
+
+const isSilent = ({ status, tries }: TrackedOrder) => status === 'timed-out' && tries.every(hasEnded);
+
+function listTags(order: TrackedOrder, shown: readonly TrackedOrder[]): StreamTag[] {
+  const { harm, workCount } = order;
+  const tags: StreamTag[] = [getStatus(order)];
+  if (harm) tags.push(harm);
+  if (order.status === 'timed-out') tags.push(`silent-${(['never', 'once'] as const)[workCount] ?? 'twice'}`);
+  if (isSilent(order) && shown.some((other) => isSilent(other) && other.workCount + workCount === 1))
+    tags.push('two-silences');
+  if (workCount === 1) tags.push('done-once');
+  if (tags[0] === 'right' && order.overtaker) tags.push('overtaken');
+  if (getLeadUs(order) > 0) tags.push('early');
+  if (harm === 'unpaid' && (order.erased?.crash?.unpaidCount ?? 0) > 1) tags.push('two-unpaid');
+  if (isDoneAfterRefusal(order)) tags.push('done-after-refusal');
+  return tags;
+}
+
+/**
+ * An order's outcome is reported once all its tries have ended, so that its explanation is complete. An app that never
+ * gives up gets an outcome at each timeout as well.
+ */
+export function createStreamJudge(
+  story: Story,
+  params: StreamParams,
+  report: (outcome: Outcome<StreamTag>) => void,
+): RunningJudge<StreamFacts> {
+  const explainOrder = createExplainer(story, params);
+  const orders = new Map<number, TrackedOrder>();
+  const underWay = new Map<string, TryId>();
+  const reportedWrong = new WeakSet<TrackedOrder>();
+  const counts = { extra: 0, lost: 0, unpaid: 0, mislabelled: 0, unknown: 0, surplus: 0, repeats: 0 };
+  let shown: readonly TrackedOrder[] = [];
+  let waits: StreamFacts['waits'] = [];
+  let newestDone = { number: 0, at: 0 };
+
+  function show(order: TrackedOrder): void {
+    if (order.tryCount === 0 || shown.includes(order)) return;
+    const isFull = shown.length >= MAX_PENDING;
+    const leaving = isFull && (shown.find(({ status }) => status !== 'pending') ?? shown[0]);
+    shown = [...shown.filter((other) => other !== leaving), order].sort((a, b) => a.number - b.number);
+  }
+
+  function reportOrder(order: TrackedOrder, endUs: Micros): void {
+    if (reportedWrong.has(order)) return;
+    if (order.harm) reportedWrong.add(order);
+    show(order);
+    const { op: id, node, at: startUs } = order.invoked;
+    const tags = listTags(order, shown);
+    report({
+      id,
+      node,
+      startUs,
+      endUs,
+      status: getStatus(order),
+      listTags: () => tags,
+      explain: explainOrder(order),
+    });
+  }
+
+  function judge(order: TrackedOrder, nowUs: Micros): void {
+    const harm = !order.harm && findHarm(order, story);
+    if (harm) {
+      order.harm = harm;
+      counts[harm]++;
+      if (harm === 'unpaid' && order.erased?.crash) order.erased.crash.unpaidCount++;
+    }
+    if (order.status === 'pending' || !order.tries.every(hasEnded)) return;
+    orders.delete(order.number);
+    reportOrder(order, nowUs);
+  }
+
+  function find({ orderNumber, attempt }: TryId): [TrackedOrder, Try] {
+    const order = orders.get(orderNumber);
+    const found = order?.tries.find((other) => other.attempt === attempt);
+    if (!order || !found) throw new Error(`Try ${attempt} of #${orderNumber} isn’t under way.`);
+    return [order, found];
+  }
+
+  function onTry(order: TrackedOrder, sent: EntryOf<'sent'>, attempt: number): void {
+    const isKept = (one: Try) =>
+      one.attempt <= FIRST_TRIES ||
+      !hasEnded(one) ||
+      (one.work?.nth ?? Infinity) <= MAX_WORKS ||
+      one === order.recognised ||
+      one === order.erased;
+    order.tries = [...order.tries.filter(isKept), { sent, attempt }];
+    if (order.tryCount++ > 0) counts.repeats++;
+    show(order);
+  }
+
+  function onSent(sent: EntryOf<'sent'>): void {
+    const { kind, body } = asMessage<StreamMessages>(sent);
+    underWay.set(getMessageKey(sent), body);
+    if (kind === 'order') return onTry(orders.get(body.orderNumber) as TrackedOrder, sent, body.attempt);
+    const [order, one] = find(body);
+    one.reply = { sent };
+    if (body.isRepeat) order.recognised ??= one;
+    judge(order, sent.at);
+  }
+
+  function onEnded(end: EntryOf<'delivered' | 'dropped'>): void {
+    const [order, one] = find(underWay.get(getMessageKey(end)) as TryId);
+    underWay.delete(getMessageKey(end));
+    (one.reply ?? one).end = end;
+    if (one.reply && end.type === 'delivered' && order.status === 'pending') {
+      order.status = end.kind === 'confirmation' ? 'confirmed' : 'wrong-address';
+      order.ending = end;
+      order.answered = one;
+      if (order.status === 'confirmed')
+        waits = [...waits.slice(1 - MAX_PENDING), { at: end.at, waitUs: end.at - order.invoked.at }];
+    }
+    judge(order, end.at);
+  }
+
+  function onWork(entry: EntryOf<'persisted'>): void {
+    const [order, one] = find(entry.value as TryId);
+    one.work = { entry, nth: ++order.workCount };
+    if (order.workCount > 1) counts.surplus++;
+    else if (newestDone.number > order.number) order.overtaker = newestDone;
+    else newestDone = { number: order.number, at: entry.at };
+    judge(order, entry.at);
+  }
+
+  function onKey({ value, at }: EntryOf<'persisted'>): void {
+    const [order, one] = find((value as StreamDisk['keys']).at(-1) as TryId);
+    one.keyAt = at;
+    order.hasKey = true;
+  }
+
+  function onTimeout(entry: Entry & { readonly name: string }): void {
+    const order = orders.get(Number(entry.name.split(' ').at(-1))) as TrackedOrder;
+    if (!shouldRetry(params, order.tryCount)) {
+      order.status = 'timed-out';
+      order.ending = entry;
+      counts.unknown++;
+      judge(order, entry.at);
+    } else if (params.sends === 'until confirmed') {
+      // A wrong outcome is final, so it waits while each new try adds to the harm.
+      const isGrowing = order.workCount < MAX_WORKS && order.tries.at(-1)?.work;
+      if (!order.harm || !isGrowing) reportOrder(order, entry.at);
+    }
+  }
+
+  function onServerCrashed(at: Micros): void {
+    const crash: Crash = { at, unpaidCount: 0 };
+    for (const order of [...orders.values()]) {
+      for (const one of order.tries.filter(isAtServer)) {
+        one.crash = crash;
+        order.erased ??= one;
+      }
+      judge(order, at);
+    }
+  }
+
+  function onInvoked(invoked: EntryOf<'invoked'>): void {
+    const number = getOrderNumber(invoked.op);
+    orders.set(number, {
+      invoked,
+      number,
+      tries: [],
+      tryCount: 0,
+      workCount: 0,
+      hasKey: false,
+      status: 'pending',
+    });
+  }
+
+  function onRejected(op: string, at: Micros): void {
+    const order = orders.get(getOrderNumber(op)) as TrackedOrder;
+    orders.delete(order.number);
+    order.blockers = [...orders.values()]
+      .filter(({ status }) => status === 'pending')
+      .map(({ number, invoked }) => ({ number, at: invoked.at }));
+    reportOrder(order, at);
+  }
+
+  return {
+    onEntry(entry: Entry) {
+      if (entry.type === 'invoked') onInvoked(entry);
+      else if (entry.type === 'completed' && entry.outcome === 'failed') onRejected(entry.op, entry.at);
+      else if (entry.type === 'sent') onSent(entry);
+      else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
+      else if (entry.type === 'persisted') (entry.key === 'ledger' ? onWork : onKey)(entry);
+      else if (entry.type === 'timer fired' && entry.node === 'client') onTimeout(entry);
+      else if (entry.type === 'crashed') onServerCrashed(entry.at);
+    },
+    getFacts: () => ({
+      shown: shown.map(({ number, status, workCount, hasKey, harm }) => ({
+        number,
+        status,
+        workCount,
+        hasKey,
+        harm: harm ?? null,
+      })),
+      counts: { ...counts },
+      waits,
+      overdueCount: [...orders.values()].filter(
+        ({ status, tryCount }) => status === 'pending' && tryCount > 1,
+      ).length,
+    }),
+  };
+}

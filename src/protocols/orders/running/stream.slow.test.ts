@@ -1,0 +1,402 @@
+import { group, mean, range, sum } from 'd3-array';
+import { describe, expect, it } from 'vitest';
+import { createSnapshot } from '#/engine/results/snapshot';
+import { createEndlessSimulation, type KeptOutcome } from '#/engine/running/endless-run';
+import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
+import type { RunningSystem } from '#/engine/running/running-system';
+import type { Change } from '#/engine/running/session';
+import {
+  type Claim,
+  checkClaims,
+  type TracedMessage,
+  traceMessages,
+} from '#/engine/running/trace-oracle.fixture';
+import type { Entry, HistoryEvent, Json, Params } from '#/engine/sim';
+import { formatDuration } from '#/engine/text';
+import { commentSpec, measureComments } from '../comment-spec';
+import { measureOrders } from '../order-outcomes';
+import type { TryId } from './roles';
+import type { StreamFacts } from './stream-judge';
+import { charges, keyedPayments, labelledComments, pizzas } from './streams';
+
+type Step = Change | number;
+
+const set = (slider: string, value: number): Change => ({ type: 'set', slider, value });
+const CRASH: Change = { type: 'crash', node: 'server' };
+const REPEATS = { sends: 'until confirmed' };
+const KEYED = { ...REPEATS, deduplication: 'with the work' };
+
+/** `scripts` reach what random play seldom does. A number waits for that many gaps. */
+const STORIES: readonly { system: RunningSystem; designs: Params[]; scripts: Step[][] }[] = [
+  {
+    system: charges,
+    designs: [{}, { timeoutUs: 500_000 }, { sends: 'with retries' }],
+    scripts: [[set('loss', 50), 20]],
+  },
+  { system: pizzas, designs: [{}, REPEATS, KEYED], scripts: [[set('loss', 60), set('reply-loss', 60), 30]] },
+  {
+    system: keyedPayments,
+    designs: ['after the work', 'before the work', 'with the work'].map((deduplication) => ({
+      deduplication,
+    })),
+    scripts: [[set('work', 880), 4.5, CRASH, 2]],
+  },
+  {
+    system: labelledComments,
+    designs: [{}, KEYED, { ...KEYED, savesAnswers: true }],
+    scripts: [
+      [set('delay', 750), set('closed', 1), 3, set('closed', 0), 3],
+      [set('loss', 100), 2, set('closed', 1), set('loss', 0), 3],
+    ],
+  },
+];
+
+const runs = STORIES.flatMap(({ system, designs, scripts }) => {
+  const rows = designs.map((params) => ({ params }));
+  const scripted = scripts.map((steps) => {
+    const recording = recordSession(system, rows);
+    for (const step of [...steps, { type: 'repair' } as const, 8])
+      if (typeof step === 'number') recording.waitGaps(step);
+      else recording.session.apply(step);
+    return recording;
+  });
+  return [...range(4, 12).map((seed) => playRandomly(system, rows, seed)), ...scripted].flatMap(
+    ({ session, runs: recorded }) =>
+      recorded.map((run, row) => ({
+        ...run,
+        system,
+        design: designs[row] ?? {},
+        facts: session.runs[row]?.getMoment().facts as StreamFacts,
+        nowUs: session.nowUs,
+      })),
+  );
+});
+type Run = (typeof runs)[number];
+
+const toNumber = (id: string) => Number(id.split('/')[1]);
+const toTry = (value: Json) => (Array.isArray(value) ? value.at(-1) : value) as TryId;
+const getDrop = (message?: TracedMessage) =>
+  ({ lost: 'got lost', cut: 'hit the cut link', 'receiver down': 'found SERVER down' })[message?.fate ?? ''];
+
+/** Rebuilds the orders as they were after an event. What the app waits for is read from its timers. */
+function createOracle({ trace, system }: Run) {
+  const messages = group(traceMessages(trace), ({ sent }) => toTry(sent.body).orderNumber);
+  const writes = group(
+    trace.filter((entry) => entry.type === 'persisted'),
+    ({ value }) => toTry(value).orderNumber,
+  );
+  const timers = group(
+    trace.filter((entry) => 'name' in entry).filter(({ node }) => node === 'client'),
+    ({ name }) => Number(name.split(' ')[3]),
+  );
+  const crashes = trace.filter(({ type }) => type === 'crashed');
+
+  function readOrder(number: number, event: number) {
+    const isPast = (entry: Entry | undefined) => entry !== undefined && entry.event <= event;
+    const all = (messages.get(number) ?? [])
+      .filter(({ sent }) => isPast(sent))
+      .map((message) => (isPast(message.end) ? message : { ...message, end: undefined, fate: 'under way' }));
+    const listWrites = (name: string) =>
+      (writes.get(number) ?? []).filter((write) => write.key === name && isPast(write));
+    const [works, keys] = [listWrites('ledger'), listWrites('keys')];
+    const tries = all
+      .filter(({ sent }) => sent.kind === 'order')
+      .map((request, index) => {
+        const reply = all.find(({ sent }) => sent.kind !== 'order' && toTry(sent.body).attempt === index + 1);
+        const isUnanswered = request.fate === 'delivered' && !reply;
+        const crash = crashes.find(
+          (other) => isUnanswered && other.id > (request.end?.id ?? 0) && isPast(other),
+        );
+        const work = works.find(({ value }) => toTry(value).attempt === index + 1);
+        const isOpen = !getDrop(request) && !crash && !reply?.end;
+        return { request, reply, crash, work, isOpen, isAtServer: isUnanswered && !crash };
+      });
+    const timer = timers.get(number)?.findLast(isPast);
+    const answered = tries.find(
+      ({ reply }) => timer?.type !== 'timer set' && reply?.end?.event === timer?.event,
+    );
+    const answer = answered?.reply?.sent.kind === 'confirmation' ? 'confirmed' : 'wrong-address';
+    const silence = timer?.type === 'timer fired' ? 'timed-out' : 'pending';
+    const status = answered ? answer : silence;
+    const hasFailed = status === 'timed-out' || status === 'wrong-address';
+    const harms = {
+      extra: works.length > 1,
+      lost: system === pizzas && hasFailed && works.length === 0 && !tries.some(({ isOpen }) => isOpen),
+      unpaid: status === 'confirmed' && works.length === 0 && !tries.some(({ isAtServer }) => isAtServer),
+      mislabelled: system === labelledComments && hasFailed && works.length > 0,
+    };
+    const harm = Object.entries(harms).find(([, isFound]) => isFound)?.[0] ?? null;
+    const waitUs = (timer?.at ?? 0) - (tries[0]?.request.sent.at ?? 0);
+    const leadUs = status === 'confirmed' ? (works[0]?.at ?? 0) - (timer?.at ?? 0) : 0;
+    const crash = tries.find((one) => one.crash)?.crash;
+    return { number, tries, works, keys, answered, status, harm, waitUs, leadUs, crash };
+  }
+
+  return (event: number, number: number) => ({
+    order: readOrder(number, event),
+    orders: [...messages.keys()].map((other) => readOrder(other, event)),
+  });
+}
+type Oracle = ReturnType<ReturnType<typeof createOracle>>;
+
+const countUnpaidWith = ({ order, orders }: Oracle) =>
+  orders.filter(({ harm, crash }) => harm === 'unpaid' && crash === order.crash).length;
+const listOvertakers = ({ order, orders }: Oracle) =>
+  orders
+    .filter(
+      ({ number, works }) => number > order.number && (works[0]?.id ?? Infinity) < (order.works[0]?.id ?? 0),
+    )
+    .map(({ number }) => number);
+
+function listTags(oracle: Oracle, { shown }: StreamFacts): string[] {
+  const silences = oracle.orders
+    .filter((other) => other.status === 'timed-out' && shown.some(({ number }) => number === other.number))
+    .filter((other) => !other.tries.some(({ isOpen }) => isOpen))
+    .map((other) => other.works.length);
+  const { tries, works, status, harm, answered, leadUs } = oracle.order;
+  const tags = {
+    wrong: harm,
+    error: !harm && (tries.length === 0 || status === 'wrong-address'),
+    right: !harm && status === 'confirmed',
+    unknown: !harm && tries.length > 0 && !answered,
+    [harm ?? '']: harm,
+    [`silent-${['never', 'once', 'twice'][works.length]}`]: status === 'timed-out',
+    'two-silences':
+      status === 'timed-out' && works.length < 2 && silences.includes(0) && silences.includes(1),
+    'done-once': works.length === 1,
+    overtaken: !harm && status === 'confirmed' && listOvertakers(oracle).length > 0,
+    early: leadUs > 0,
+    'two-unpaid': harm === 'unpaid' && countUnpaidWith(oracle) > 1,
+    'done-after-refusal': status === 'wrong-address' && (works[0]?.id ?? 0) > (answered?.reply?.sent.id ?? 0),
+  };
+  return Object.keys(tags).filter((tag) => tags[tag]);
+}
+
+const TRY = '(the (?:request|order|comment)|try \\d+)';
+const DROP = '(got lost|hit the cut link|found SERVER down)';
+const TIME = '([\\d.]+ m?s)';
+
+function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
+  const { tries, works, keys, status, answered, harm, waitUs, leadUs } = oracle.order;
+  const { params } = outcome.moment.view;
+  const { entries } = outcome.explain();
+  /** A try that a sentence names must be in the lanes. */
+  const getTry = (name = '') => {
+    const found = tries[Number(/\d+/.exec(name)?.[0] ?? 1) - 1];
+    return found && entries.includes(found.request.sent) ? found : undefined;
+  };
+  const hasKeyAt = (entry?: Entry) => keys.some(({ id }) => id < (entry?.id ?? 0));
+  const isRefused = (name: string) => getTry(name) === answered && status === 'wrong-address';
+  const getOrder = (posted: string) =>
+    Math.sign((getTry(posted)?.work?.id ?? Number.NaN) - (answered?.reply?.sent.id ?? 0));
+  const hasEnded = (expected: string) => (wait: string) =>
+    status === expected && formatDuration(waitUs) === wait;
+  const claim = (source: string, holds: (...groups: string[]) => unknown): Claim => [
+    new RegExp(source),
+    (...groups) => expect(holds(...groups)).toBeTruthy(),
+  ];
+  return [
+    claim(
+      'CLIENT already had (\\d) \\w+ without an answer, which is its limit',
+      (count) =>
+        oracle.orders.filter((other) => other.status === 'pending' && other.tries.length > 0).length ===
+        Number(count),
+    ),
+    claim('it never sent #(\\d+)', (number) => tries.length === 0 && Number(number) === oracle.order.number),
+    claim(
+      `the (?:receipt|“ok”|answer)(?: for (try \\d+))? ${DROP}`,
+      (name, drop) => getDrop(getTry(name)?.reply) === drop,
+    ),
+    claim(`(?<!for )${TRY} ${DROP}`, (name, drop) => getDrop(getTry(name)?.request) === drop),
+    claim(
+      `the round trip took longer than the timeout of ${TIME}`,
+      (timeout) =>
+        formatDuration(Number(params.timeoutUs)) === timeout &&
+        tries.some(({ request, reply, isOpen }) => {
+          const endAt = isOpen ? outcome.endUs + 1 : reply?.fate === 'delivered' && reply.end?.at;
+          return endAt && endAt - request.sent.at > Number(params.timeoutUs);
+        }),
+    ),
+    claim(
+      'SERVER crashed before the commit',
+      () => tries.some(({ crash, work }) => crash && !work) && params.deduplication === 'with the work',
+    ),
+    claim('SERVER crashed between its two writes', () =>
+      tries.some(
+        ({ crash, request }) =>
+          crash && [...works, ...keys].some(({ event }) => event === request.end?.event),
+      ),
+    ),
+    claim('which has left (\\d) pizzas unpaid', (count) => countUnpaidWith(oracle) === Number(count)),
+    claim(
+      'SERVER took each copy for a new \\w+',
+      () =>
+        works.length > 1 &&
+        works.length === tries.filter(({ request }) => request.fate === 'delivered').length,
+    ),
+    claim(
+      `${TRY} found no key`,
+      (name) => getTry(name)?.work === works[1] && !hasKeyAt(getTry(name)?.request.end),
+    ),
+    claim(`${TRY} found the key`, (name) => getTry(name) === answered && hasKeyAt(answered?.request.end)),
+    claim(
+      `its receipt came ${TIME} before the charge`,
+      (lead) => leadUs > 0 && formatDuration(leadUs) === lead,
+    ),
+    claim(`SERVER knew the (?:key|id) of ${TRY}`, (name) => {
+      const { reply, work } = getTry(name) ?? {};
+      return (
+        hasKeyAt(reply?.sent) && !work && getTry(name) !== tries[toTry(keys[0]?.value ?? null).attempt - 1]
+      );
+    }),
+    claim(
+      `SERVER refused ${TRY}, but comments opened again, and it posted ${TRY}`,
+      (refused, posted) => isRefused(refused) && getOrder(posted) > 0,
+    ),
+    claim(
+      `SERVER posted ${TRY}, but comments closed, and it refused ${TRY}`,
+      (posted, refused) => isRefused(refused) && getOrder(posted) < 0,
+    ),
+    claim('CLIENT (?:keeps trying|still says “sending”)', () => status === 'pending'),
+    claim(`CLIENT (?:got a receipt|got an “ok”|said “sent”) after ${TIME}`, hasEnded('confirmed')),
+    claim(`CLIENT (?:gave up|said “not sent”) after ${TIME}`, hasEnded('timed-out')),
+    claim(`CLIENT said “refused” after ${TIME}`, hasEnded('wrong-address')),
+    claim(', but(?= nora| SERVER has| friends)', () => harm),
+    claim('nora has paid \\$(\\d+)', (dollars) => Number(dollars) === 10 * works.length),
+    claim('SERVER has baked (\\d+) pizzas?', (count) => Number(count) === works.length),
+    claim(
+      'nora has paid nothing|SERVER has baked nothing|friends don’t see the comment',
+      () => works.length === 0,
+    ),
+    claim('friends see the comment', () => works.length === 1),
+    claim('he baked the newer #(\\d+) first', (number) => listOvertakers(oracle).includes(Number(number))),
+  ];
+}
+
+function checkFacts({ system }: Run, { orders }: Oracle, { moment, endUs }: KeptOutcome): void {
+  const facts = moment.facts as StreamFacts;
+  const count = (key: 'harm' | 'status', value: string) =>
+    orders.filter((order) => order[key] === value).length;
+  const shown = orders.filter((order) => facts.shown.some(({ number }) => number === order.number));
+  const getEnd = ({ answered }: Oracle['order']) => answered?.reply?.end ?? { id: 0, at: 0 };
+  const confirmed = orders
+    .filter((order) => order.status === 'confirmed' && getEnd(order).at >= endUs - 6 * system.gapUs)
+    .sort((a, b) => getEnd(a).id - getEnd(b).id)
+    .slice(-4);
+  const meanUs = mean(confirmed, ({ waitUs }) => waitUs);
+  expect(
+    Object.fromEntries(Object.entries(system.gauges).map(([id, { read }]) => [id, read(facts, endUs).value])),
+  ).toEqual({
+    doubled: count('harm', 'extra'),
+    surplus: sum(orders, ({ works }) => Math.max(0, works.length - 1)),
+    lost: count('harm', 'lost'),
+    unpaid: count('harm', 'unpaid'),
+    mislabelled: count('harm', 'mislabelled'),
+    unknown: count('status', 'timed-out'),
+    repeats: sum(orders, ({ tries }) => Math.max(0, tries.length - 1)),
+    overdue: orders.filter(({ status, tries }) => status === 'pending' && tries.length > 1).length,
+    wait: meanUs === undefined ? null : Math.round(meanUs / 1000),
+  });
+  expect(
+    facts.shown
+      .map(({ number, status, harm, workCount, hasKey }) => [number, status, harm, workCount, hasKey])
+      .join(),
+  ).toBe(
+    shown
+      .map(({ number, status, harm, works, keys }) => [number, status, harm, works.length, keys.length > 0])
+      .join(),
+  );
+}
+
+/** Runs the same commands again, with the history that a spec reads. */
+function replay({ system, design, trace, nowUs }: Run) {
+  const history: HistoryEvent[] = [];
+  const simulation = createEndlessSimulation(system, design, { trace: null, history });
+  for (const entry of trace) {
+    if (entry.type !== 'command') continue;
+    while (simulation.index < entry.event - 1) simulation.next();
+    expect(simulation.apply(entry.command, entry.at)).toBeNull();
+  }
+  while ((simulation.nextAt() ?? Infinity) <= nowUs) simulation.next();
+  const state = { view: simulation.view(), history, metrics: null };
+  return createSnapshot(system.scenario, system.module, commentSpec, state, false);
+}
+
+describe('the judge of a stream of orders', () => {
+  it('finds exactly the harm that the specs find in the whole history', () => {
+    for (const run of runs) {
+      const snapshot = replay(run);
+      const { surplus, unfulfilled, extra } = measureOrders(snapshot);
+      const isMissing = ({ status }: { status: string }) =>
+        status === 'confirmed' || (run.system === pizzas && status === 'timed-out');
+      const mislabelled =
+        run.system === labelledComments
+          ? measureComments(snapshot).all.filter(({ falseStatus }) => falseStatus)
+          : [];
+      const harmed = [...surplus.map(({ value }) => value), ...unfulfilled.filter(isMissing), ...mislabelled];
+      const wrong = listFinalOutcomes(run).filter(({ status }) => status === 'wrong');
+      expect(new Set(wrong.map(({ id }) => toNumber(id)))).toEqual(
+        new Set(harmed.map(({ orderNumber }) => orderNumber)),
+      );
+      expect(run.facts).toMatchObject({ counts: { surplus: extra }, overdueCount: 0 });
+      const isSafe =
+        run.system === labelledComments
+          ? run.design.savesAnswers
+          : run.design.deduplication === 'with the work';
+      if (isSafe) expect(wrong).toEqual([]);
+    }
+  });
+
+  it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
+    const seen = new Set<string>();
+    const known = new Set([
+      'silent-never',
+      'silent-once',
+      'silent-twice',
+      'two-silences',
+      'overtaken',
+      'early',
+      'two-unpaid',
+      'done-after-refusal',
+    ]);
+    for (const run of runs) {
+      const readOracle = createOracle(run);
+      for (const outcome of run.outcomes.keys()) {
+        const oracle = readOracle(outcome.moment.view.index, toNumber(outcome.id));
+        const tags = listTags(oracle, outcome.moment.facts as StreamFacts);
+        expect([outcome.status, ...outcome.listTags()].join()).toBe([tags[0], ...tags].join());
+        checkFacts(run, oracle, outcome);
+        const claims = listClaims(oracle, outcome);
+        const text = outcome
+          .explain()
+          .text.toLowerCase()
+          .replace(/the browser|the app|(the|your) phone/g, 'CLIENT')
+          .replace(/the service|the server|\bsam\b|payments(?!,)/g, 'SERVER');
+        checkClaims(text, claims, seen);
+        for (const tag of tags) seen.add(tag);
+        for (const [pattern] of claims) known.add(pattern.source);
+      }
+    }
+    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
+  });
+});
+
+it('says that a slider crosses the timeout exactly where a timer runs out, and gives the true round trip', () => {
+  for (const { system, designs } of STORIES)
+    for (const [slider, { min, max, step, describeLimit }] of Object.entries(system.sliders))
+      for (const value of describeLimit ? range(min, max + 1, step) : []) {
+        const { session, runs: recorded, waitGaps } = recordSession(system, [{ params: designs[0] ?? {} }]);
+        session.apply(set(slider, value));
+        waitGaps(4);
+        const { text, isCrossed } = describeLimit?.(session.settings.values) ?? {};
+        const atClient = recorded[0]?.trace.filter(({ node }) => node === 'client') ?? [];
+        const findTime = (type: string) => atClient.find((entry) => entry.type === type)?.at;
+        const startUs = findTime('sent') ?? 0;
+        expect(findTime('timer fired') !== undefined).toBe(isCrossed);
+        expect(text).toContain(`takes ${formatDuration((findTime('delivered') ?? 0) - startUs)}.`);
+        if (isCrossed)
+          expect(text).toContain(
+            formatDuration((findTime('timer fired') ?? 0) - startUs).replace(' ms', ' '),
+          );
+      }
+});
