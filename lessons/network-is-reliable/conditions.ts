@@ -1,23 +1,22 @@
-/** What the puzzles, the timeline and the sandbox ask about a run. */
+/** What the puzzles and the timeline ask about a run. */
 
 import { allOf, anyOf, not, now, run } from '#/course/author';
 
 export const CUSTOMER_NAMES = ['Ann', 'Ben', 'Cleo', 'Dan'];
 export const ORDER_NUMBERS = CUSTOMER_NAMES.map((_, i) => i + 1);
 
-export const getOrder = (orderNumber: number) => ({ from: 'app', orderNumber, amount: 1 });
+const getOrder = (orderNumber: number) => ({ from: 'app', orderNumber, amount: 1 });
 export const baking = (orderNumber: number) =>
   ({ type: 'persisted', key: 'ledger', contains: getOrder(orderNumber) }) as const;
 export const timeout = (orderNumber: number) =>
   ({ type: 'timer fired', name: `wait for order ${orderNumber}` }) as const;
-export const appCrash = { type: 'crashed', node: 'app' } as const;
+const appCrash = { type: 'crashed', node: 'app' } as const;
 
 export const hasPizzas = (orderNumber: number, count: number) => run.has(baking(orderNumber), count);
 export const hasOrder = (orderNumber: number, fields: { attempts?: number; status?: string }) =>
   now.node('app', { state: { orders: { [orderNumber]: fields } } });
 
 export const sendsOnce = now.params({ sends: 'once' });
-export const skipsRepeats = now.params({ deduplication: 'with the work' });
 export const hasExtraPizza = run.counts('extra', { atLeast: 1 });
 export const hasGivenUp = run.counts('givenUp', { atLeast: 1 });
 /** The app crashed while it was waiting for an “OK”. */

@@ -28,7 +28,7 @@ const travelTime = slider(
 /** Calls a confirmation what the stage calls it. */
 export const puzzleScenario = { ...scenario, kinds: { confirmation: { noun: '“OK”' } } };
 
-/** For the opening and the sandbox. An order, its timeout and one repeat all end before the next order leaves. */
+/** For the opening. An order, its timeout and one repeat all end before the next order leaves. */
 export const liveScenario = {
   ...puzzleScenario,
   params: { ...scenario.params, orders: 4, intervalUs: 260 * ms },

@@ -1,13 +1,5 @@
 import { defineTimeline, ms } from '#/course/author';
-import {
-  baking,
-  getOrder,
-  hasExtraPizza,
-  ORDER_NUMBERS,
-  sendsOnce,
-  skipsRepeats,
-  timeout,
-} from './conditions';
+import { baking, hasExtraPizza, ORDER_NUMBERS, sendsOnce, timeout } from './conditions';
 
 /** Shows that a lost order and a lost “OK” look the same on the app's lane, and differ only on Sam's. */
 export default defineTimeline({
@@ -21,12 +13,6 @@ export default defineTimeline({
   marks: ORDER_NUMBERS.flatMap((number) => [
     { on: { ...baking(number), nth: 1 }, label: 'bakes', tone: 'stored' },
     { on: baking(number), label: 'again', tone: 'harm', when: [hasExtraPizza] },
-    {
-      on: { type: 'delivered', contains: getOrder(number), nth: 2 },
-      label: 'skips',
-      tone: 'ok',
-      when: [skipsRepeats],
-    },
     { on: timeout(number), label: 'gives up', tone: 'failed', when: [sendsOnce] },
     { on: { ...timeout(number), nth: 1 }, label: 'repeats', tone: 'waiting' },
   ]),
