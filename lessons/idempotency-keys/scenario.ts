@@ -26,7 +26,7 @@ const travelTime = slider(
   { default: 50 },
 );
 
-/** For the opening and the sandbox. It has no scripted restart, so that a crash lasts. */
+/** For the opening. It has no scripted restart, so that a crash lasts. */
 export const liveScenario = {
   ...scenario,
   script: (scenario.script ?? []).filter((item) => !('when' in item)),

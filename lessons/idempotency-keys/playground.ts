@@ -1,0 +1,74 @@
+import { definePlayground } from '#/course/author';
+import { keyedPayments } from '#/protocols/orders/running/streams';
+
+export default definePlayground({
+  system: keyedPayments,
+  rows: [
+    {
+      id: 'key-last',
+      label: 'Key last',
+      rule: 'If the key isn’t saved, Payments charges the card, and then saves the key.',
+      params: { deduplication: 'after the work' },
+    },
+    {
+      id: 'key-first',
+      label: 'Key first',
+      rule: 'If the key isn’t saved, Payments saves it, and then charges the card.',
+      params: { deduplication: 'before the work' },
+    },
+    {
+      id: 'transaction',
+      label: 'Transaction',
+      rule: 'Key and charge commit together. A unique index makes a repeat wait.',
+      params: { deduplication: 'with the work' },
+    },
+  ],
+  sliders: ['loss', 'work'],
+  meters: [
+    { type: 'gauge', gauge: 'doubled', label: 'overpaid' },
+    { type: 'gauge', gauge: 'unpaid', label: 'unpaid' },
+    { type: 'gauge', gauge: 'wait', label: 'wait' },
+  ],
+  goals: [
+    {
+      id: 'receipt-first',
+      text: 'Get Nora her receipt first, and charge her card only afterwards.',
+      hint: 'Raise the write time to 480 ms or more. A retry then arrives between the two writes.',
+      conclusion: 'This needs no crash. A key that is saved first only means “started”, not “paid”.',
+      needs: [{ row: 'key-first', tag: 'early' }],
+      solution: [{ type: 'set', slider: 'work', value: 580 }],
+    },
+    {
+      id: 'two-in-one-crash',
+      text: 'Get Nora two free pizzas with a single crash.',
+      hint: 'Raise the write time to 880 ms. When two keys are saved beside $0, crash Payments, and restart it.',
+      conclusion: 'A crash hits every payment between its writes. Slow writes mean more of them.',
+      needs: [{ row: 'key-first', tag: 'two-unpaid' }],
+      solution: [
+        { type: 'set', slider: 'work', value: 880 },
+        4,
+        { type: 'crash', node: 'server' },
+        1,
+        { type: 'restart', node: 'server' },
+      ],
+    },
+    {
+      id: 'three-prices',
+      text: 'Make the same pizza cost $0 in one row, $10 in another, and more in the third.',
+      hint: 'Raise the write time, so that a crash is easy to aim. Then crash Payments, and restart it.',
+      conclusion: 'Only the transaction charged once. Its price: Nora waits for the commit.',
+      needs: [
+        { row: 'transaction', tag: 'right' },
+        { row: 'key-last', tag: 'extra', isSameRequest: true },
+        { row: 'key-first', tag: 'unpaid', isSameRequest: true },
+      ],
+      solution: [
+        { type: 'set', slider: 'work', value: 480 },
+        2,
+        { type: 'crash', node: 'server' },
+        1,
+        { type: 'restart', node: 'server' },
+      ],
+    },
+  ],
+});
