@@ -1,4 +1,4 @@
-/** The system and the conditions that the puzzles and the sandbox share. */
+/** The system and the conditions that the puzzles and the timeline share. */
 
 import {
   anyOf,

@@ -2,7 +2,7 @@ import { defineTimeline, ms, run } from '#/course/author';
 import { posted } from './comment';
 
 const until = [{ type: 'crashed' }] as const;
-const ends = (observation: 'value' | 'error' | 'timeout') =>
+const ends = (observation: 'value' | 'timeout') =>
   ({ type: 'completed', node: 'phone', observation }) as const;
 
 /** Shows the phone's label above what friends see at the same moment. */
@@ -16,7 +16,6 @@ export default defineTimeline({
   bars: [
     { from: { type: 'invoked', node: 'phone' }, until, label: '“sending”', tone: 'waiting' },
     { from: ends('timeout'), until, label: '“not sent”', tone: 'failed' },
-    { from: ends('error'), until, label: '“refused”', tone: 'failed' },
     { from: ends('value'), until, label: '“sent”', tone: 'ok' },
     { from: { type: 'late' }, until, label: '“sent”', tone: 'ok' },
     { from: posted, until: [], label: 'friends see it', tone: 'stored' },
@@ -25,7 +24,5 @@ export default defineTimeline({
     { on: { ...posted, nth: 1 }, label: 'posts it', tone: 'stored' },
     { on: posted, label: 'posts it again', tone: 'harm', when: [run.violates('shown at most once')] },
     { on: ends('timeout'), label: 'gives up', tone: 'failed' },
-    { on: { type: 'timer fired', node: 'phone' }, label: 'retries', when: [run.has(ends('timeout'), 0)] },
-    { on: { type: 'persisted', key: 'moved at' }, label: 'comments close' },
   ],
 });

@@ -50,6 +50,6 @@ export default oracle;
 
 export const laneOracle: LaneOracle = ({ node, label, texts }) => {
   if (node === 'server') return label === (texts.includes('Happy birthday') ? 'friends see it' : '');
-  const status = texts.find((text) => ['sending', 'sent', 'not sent', 'refused'].includes(text));
+  const status = texts.find((text) => ['sending', 'sent', 'not sent'].includes(text));
   return label === (status ? `“${status}”` : '');
 };

@@ -53,8 +53,7 @@ it('shows “refused” if the server refuses', () => {
 
 it.each([
   ['confirmation', 700_000, 'Your phone says “refused”. Friends see your comment.'],
-  ['confirmation even if closed', 700_000, sentOnceText],
-  ['confirmation even if closed', 0, 'Your phone says “refused”, and that’s true.'],
+  ['confirmation', 0, 'Your phone says “refused”, and that’s true.'],
 ])('answers a retry with the reply “%s” when comments close at %i µs', (duplicateReply, at, text) => {
   const knobs = { ...withRetries, ...withDeduplication };
   expect(getResultText(knobs, createActionScript('refuse', at), { duplicateReply })).toBe(text);

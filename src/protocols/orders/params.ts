@@ -48,7 +48,7 @@ export const PARAM_CHOICES = {
   sends: ['once', 'with retries', 'until confirmed'],
   timeoutMode: ['fixed', 'adaptive'],
   deduplication: ['never', 'after the work', 'before the work', 'with the work'],
-  duplicateReply: ['confirmation', 'confirmation even if closed', 'refusal'],
+  duplicateReply: ['confirmation', 'refusal'],
   attack: ['none', 'read', 'flip', 'impersonate', 'copy', 'copy with another number', 'each in turn'],
 } as const;
 

@@ -187,9 +187,7 @@ export const server: OrdersRole<ServerState> = {
   onMessage(ctx, state, { from, kind, body }) {
     if (kind === 'hello') return handleHello(ctx, state.sessionKeys, from, body);
     if (kind !== 'order') return;
-    const checksKeyFirst = ctx.params.duplicateReply === 'confirmation even if closed';
-    if (state.isOpen || (checksKeyFirst && 'amount' in body && isDuplicate(ctx, body)))
-      onOrder(ctx, state, from, body);
+    if (state.isOpen) onOrder(ctx, state, from, body);
     else rejectMisdirected(ctx, state, from, body);
   },
   onTimer(ctx, state, timer) {

@@ -1,0 +1,73 @@
+import { definePlayground } from '#/course/author';
+import { labelledComments } from '#/protocols/orders/running/streams';
+
+const retriesWithKey = { sends: 'until confirmed', deduplication: 'with the work' };
+
+export default definePlayground({
+  system: labelledComments,
+  rows: [
+    {
+      id: 'guess',
+      label: 'Guess',
+      rule: 'After 1 s without an answer, your phone says “not sent”, and stops listening.',
+      params: {},
+    },
+    {
+      id: 'retry',
+      label: 'Keep trying',
+      rule: 'Your phone retries with its key. While comments are closed, every try is refused.',
+      params: retriesWithKey,
+    },
+    {
+      id: 'same-answer',
+      label: 'Same answer',
+      rule: 'Your phone keeps trying, and the same key always gets the same yes or no.',
+      params: { ...retriesWithKey, savesAnswers: true },
+    },
+  ],
+  sliders: ['loss', 'closed'],
+  meters: [
+    { type: 'gauge', gauge: 'mislabelled', label: 'mislabelled' },
+    { type: 'gauge', gauge: 'overdue', label: 'being resent' },
+  ],
+  goals: [
+    {
+      id: 'lucky-guess',
+      text: 'Make “Guess” say “not sent”, and be right.',
+      hint: 'Cut the link, as flight mode would.',
+      conclusion: 'That was luck. It is also why a test in flight mode doesn’t find this bug.',
+      needs: [{ row: 'guess', tag: 'silent-never' }],
+      solution: [{ type: 'cut', link: 'client-server' }],
+    },
+    {
+      id: 'no-then-yes',
+      text: 'Make the server refuse a comment, and then post it, while the label says “refused”.',
+      hint: 'Raise the delay to 750 ms, so that every comment is sent twice. Close the comments for a few seconds, and open them again.',
+      conclusion: 'The server must remember a “no” too, or a retry can turn it into a “yes”.',
+      needs: [{ row: 'retry', tag: 'done-after-refusal' }],
+      solution: [
+        { type: 'set', slider: 'delay', value: 750 },
+        { type: 'set', slider: 'closed', value: 1 },
+        3,
+        { type: 'set', slider: 'closed', value: 0 },
+      ],
+    },
+    {
+      id: 'three-labels',
+      text: 'Give one comment three labels: “not sent”, “refused” and “sent”.',
+      hint: 'Lose all answers for a few seconds. Close the comments, and then let the answers through again.',
+      conclusion: 'Only “Same answer” told the truth. Its price: “sending” for more than 1 s.',
+      needs: [
+        { row: 'same-answer', tag: 'right' },
+        { row: 'guess', tag: 'mislabelled', isSameRequest: true },
+        { row: 'retry', tag: 'mislabelled', isSameRequest: true },
+      ],
+      solution: [
+        { type: 'set', slider: 'loss', value: 100 },
+        2,
+        { type: 'set', slider: 'closed', value: 1 },
+        { type: 'set', slider: 'loss', value: 0 },
+      ],
+    },
+  ],
+});
