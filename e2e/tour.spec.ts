@@ -70,6 +70,7 @@ async function playScreen({ page, input, check }: Player, screen: Screen): Promi
       const slide = (name: string, value: number) => page.getByRole('slider', { name }).fill(String(value));
       await input.press(button(page, 'Run faster'));
       if (screen.id === 'fix-the-lamp') await slide('B’s clock', -300);
+      else if (screen.id === 'four-chats') await slide('Bob–Cem delay', 120);
       else {
         await slide('Database time', 200);
         await expect(page.locator('[data-row=retries]')).toContainText(/[78] queued/);

@@ -71,18 +71,21 @@ describe.each(PLAYGROUNDS)('the playground of %s', (_, playground) => {
     }
   });
 
-  it('has no wait while nobody is served', () => {
-    const session = startSession(playground);
-    for (const node of Object.keys(system.crashable)) session.apply({ type: 'crash', node });
-    session.advance(session.nowUs + 2 * KEPT_GAPS * system.gapUs);
-    for (const run of session.runs)
-      for (const { label, nodes } of system.clientGroups) {
-        const isServed = run.outcomes.some(
-          ({ node, status }) => nodes.includes(node ?? '') && status === 'right',
-        );
-        expect(readMeter({ type: 'wait', label, clients: label }, system, run).value !== null).toBe(isServed);
-      }
-  });
+  if (meters.some(({ type }) => type === 'wait'))
+    it('has no wait while nobody is served', () => {
+      const session = startSession(playground);
+      for (const node of Object.keys(system.crashable)) session.apply({ type: 'crash', node });
+      session.advance(session.nowUs + 2 * KEPT_GAPS * system.gapUs);
+      for (const run of session.runs)
+        for (const { label, nodes } of system.clientGroups) {
+          const isServed = run.outcomes.some(
+            ({ node, status }) => nodes.includes(node ?? '') && status === 'right',
+          );
+          expect(readMeter({ type: 'wait', label, clients: label }, system, run).value !== null).toBe(
+            isServed,
+          );
+        }
+    });
 
   it('names every status, and ends every request in time', () => {
     for (const seed of range(6)) {
