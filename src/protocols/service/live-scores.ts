@@ -8,7 +8,7 @@ export const SCORE_TIMER = 'next score';
 export const SILENCE_TIMER = 'silence';
 const SCORE_INTERVAL_US = 400_000;
 /** After this long without a score, a phone takes its connection for lost. */
-const MAX_SILENCE_US = 1_500_000;
+export const MAX_SILENCE_US = 1_500_000;
 
 /** The recorded effects: a phone sends a call, and what the service does with one. */
 export const CALL_EFFECTS = { sent: 'call', accepted: 'accepted', full: 'no room', down: 'down' } as const;
@@ -42,7 +42,7 @@ function backOff(ctx: ServiceContext, { attempts }: PhonesState, phone: number):
 }
 
 /** Makes every connected phone call. The others keep to their timers. */
-function reconnect(ctx: ServiceContext, state: PhonesState): void {
+export function reconnect(ctx: ServiceContext, state: PhonesState): void {
   state.attempts.forEach((count, phone) => {
     if (count > 0) return;
     ctx.record({ kind: 'request', id: getCallId(phone), f: 'call' });
@@ -97,7 +97,8 @@ interface ScoreServiceState extends ServerState {
   scores: number;
 }
 
-function startService(ctx: ServiceContext, hasConnections: boolean): ScoreServiceState {
+/** Returns the service’s first state, and starts its scores. */
+export function startService(ctx: ServiceContext, hasConnections: boolean): ScoreServiceState {
   ctx.after(SCORE_TIMER, SCORE_INTERVAL_US / 2);
   return { ...server.init(ctx), hasConnections, scores: 0 };
 }

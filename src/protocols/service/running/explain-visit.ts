@@ -4,15 +4,8 @@ import { extent } from 'd3-array';
 import type { Explanation } from '#/engine/running/running-system';
 import type { Entry, Micros } from '#/engine/sim';
 import { formatCount, formatDuration, formatList } from '#/engine/text';
-import {
-  type Arrival,
-  BREAKER,
-  type BreakerFacts,
-  type Call,
-  THREADS,
-  type Visit,
-  type VisitMessage,
-} from './visit';
+import { listEntries } from './message-log';
+import { type Arrival, BREAKER, type BreakerFacts, type Call, THREADS, type Visit } from './visit';
 
 type LaneMark = Explanation['marks'][number];
 
@@ -22,9 +15,6 @@ interface Account {
   readonly calls: readonly Call[];
   readonly marks: readonly LaneMark[];
 }
-
-const listEntries = (messages: readonly VisitMessage[]): Entry[] =>
-  messages.flatMap(({ sent, end }) => (end ? [sent, end] : [sent]));
 
 const getDurationUs = ({ startUs, end }: Call) => (end?.entry.at ?? startUs) - startUs;
 

@@ -1,13 +1,13 @@
 /** Judges a shop that keeps running: how each visit ends, and whose card is charged without a confirmation. */
 
 import { asMessage } from '#/engine/contracts/selectors';
-import { getMessageKey } from '#/engine/running/message-key';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Params } from '#/engine/sim';
 import { second } from '#/engine/units';
 import type { ServiceMessages } from '../types';
 import { explainVisit } from './explain-visit';
-import { type BreakerFacts, type Call, type Ending, THREADS, type Visit, type VisitMessage } from './visit';
+import { createMessageLog } from './message-log';
+import { type BreakerFacts, type Call, type Ending, THREADS, type Visit } from './visit';
 
 /** A visit and all its messages have ended by then. */
 const KEPT_US = 10 * second;
@@ -48,7 +48,7 @@ export function createShopJudge(
   report: (outcome: Outcome<ShopTag>) => void,
 ): RunningJudge<ShopFacts> {
   const visits = new Map<string, Visit>();
-  const underWay = new Map<string, VisitMessage>();
+  const logMessage = createMessageLog();
   const threads: (Call | null)[] = Array.from({ length: THREADS }, () => null);
   let facts: ShopFacts = { threads: threads.map(Boolean), endings: {}, unconfirmedCount: 0 };
   let breaker = CLOSED;
@@ -113,8 +113,7 @@ export function createShopJudge(
     const { kind, body } = asMessage<ServiceMessages>(sent);
     if (kind === 'score') return;
     const visit = visits.get(body.call) as Visit;
-    const message = { sent, end: null };
-    underWay.set(getMessageKey(sent), message);
+    const message = logMessage(sent);
     if (kind === 'lookup') {
       const isProbe = breaker.mode === 'half-open';
       visit.call = { startUs: sent.at, messages: [message], end: null, work: 'none', workEnd: null, isProbe };
@@ -131,9 +130,7 @@ export function createShopJudge(
   }
 
   function onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {
-    const message = underWay.get(getMessageKey(end)) as VisitMessage;
-    underWay.delete(getMessageKey(end));
-    message.end = end;
+    const message = logMessage(end);
     const { kind, body } = asMessage<ServiceMessages>(message.sent);
     if (end.type === 'dropped' && kind === 'request') setEnding(end.from, 'silence');
     if (end.type === 'dropped' || kind === 'score') return;

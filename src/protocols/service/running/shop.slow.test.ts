@@ -1,12 +1,11 @@
 import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import { createSnapshot } from '#/engine/results/snapshot';
-import { createEndlessSimulation } from '#/engine/running/endless-run';
 import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
 import { checkClaims, checkLimit } from '#/engine/running/trace-oracle.fixture';
-import type { HistoryEvent } from '#/engine/sim';
 import { second } from '#/engine/units';
 import { callsSpec } from '../spec';
+import { replayHistory } from './replay-history.fixture';
 import { LONG_TIMEOUT_US, SHORT_TIMEOUT_US, shop } from './shop';
 import type { ShopFacts } from './shop-judge';
 import { readVisits } from './trace-oracle.fixture';
@@ -45,15 +44,7 @@ const runs = plays.flatMap(({ session, runs: recorded }) =>
 describe('the judge of a shop', () => {
   it('ends exactly the visits that the spec finds ended in the whole history, and in the same way', () => {
     for (const run of runs) {
-      const history: HistoryEvent[] = [];
-      const simulation = createEndlessSimulation(shop, run.params, { trace: null, history });
-      for (const entry of run.trace) {
-        if (entry.type !== 'command') continue;
-        while (simulation.index < entry.event - 1) simulation.next();
-        expect(simulation.apply(entry.command, entry.at)).toBeNull();
-      }
-      while ((simulation.nextAt() ?? Infinity) <= run.nowUs) simulation.next();
-      const state = { view: simulation.view(), history, metrics: null };
+      const state = replayHistory(shop, run.params, run.trace, run.nowUs);
       const spec = { ...callsSpec, requests: { ...callsSpec.requests, ignoredOps: ['call'] } };
       const { requests, shortfall } = createSnapshot(shop.scenario, shop.module, spec, state, false);
       const expected = requests

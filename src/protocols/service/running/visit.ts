@@ -1,18 +1,13 @@
 /** What the judge of a shop keeps of one visit. */
 
 import type { Breaker } from '#/engine/policies/breaker';
-import type { Entry, EntryOf, Micros } from '#/engine/sim';
+import type { Entry, Micros } from '#/engine/sim';
 import type { ServiceMessages } from '../types';
+import type { LoggedMessage } from './message-log';
 
 export const THREADS = 4;
 /** A breaker opens once `failures` of the last `window` calls have timed out. */
 export const BREAKER = { failures: 3, window: 5 };
-
-export interface VisitMessage {
-  readonly sent: EntryOf<'sent'>;
-  /** Null while it is under way. */
-  end: EntryOf<'delivered' | 'dropped'> | null;
-}
 
 export interface BreakerFacts {
   readonly mode: Breaker['mode'];
@@ -26,7 +21,7 @@ export interface BreakerFacts {
 /** The shop's call to Payments, which blocks a thread until it ends. */
 export interface Call {
   readonly startUs: Micros;
-  readonly messages: VisitMessage[];
+  readonly messages: LoggedMessage[];
   end: { readonly reason: 'reply' | 'timeout' | 'crash'; readonly entry: Entry } | null;
   /** What Payments has done with it. `crashed`: Payments crashed before it had charged the card. */
   work: 'none' | 'running' | 'charged' | 'crashed';
@@ -55,7 +50,7 @@ export interface Visit {
   readonly isPayment: boolean;
   readonly startUs: Micros;
   /** The request, and then the shop's reply. */
-  readonly messages: VisitMessage[];
+  readonly messages: LoggedMessage[];
   /** Null if the request hasn't reached a running shop. */
   arrival: Arrival | null;
   call: Call | null;
