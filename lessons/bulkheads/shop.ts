@@ -1,4 +1,4 @@
-/** The running shop that the puzzles and the sandbox share, and the conditions that tell its runs apart. */
+/** The running shop that the puzzles share, and the conditions that tell its runs apart. */
 
 import { anyOf, keyMoment, ms, now, run, second, used } from '#/course/author';
 import lessonScenario from './scenario';

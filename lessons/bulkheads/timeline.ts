@@ -22,15 +22,3 @@ export const failuresChart = {
     { outcomes: ['failed', 'unknown'], node: 'readers', label: 'reviews', tone: 'failed' },
   ],
 } as const;
-
-/** Shows who pays for trouble with the reviews, and whether they come back after it. */
-export const requestsChart = {
-  ...chart,
-  title: 'Requests/s',
-  max: 80,
-  series: [
-    { outcomes: ['ok'], label: 'served', tone: 'ok' },
-    { outcomes: ['failed', 'unknown'], node: 'customers', label: 'no pizza', tone: 'failed' },
-    { outcomes: ['failed', 'unknown'], node: 'readers', label: 'no reviews', tone: 'failed' },
-  ],
-} as const;

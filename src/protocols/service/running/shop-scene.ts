@@ -21,7 +21,8 @@ const PAYMENT_TEXTS: Readonly<Record<Ending, string>> = {
   silence: 'no answer',
 };
 
-function drawCrowd(
+/** Draws the person who stands for a crowd, with how its latest visit ended. */
+export function drawCrowd(
   node: string,
   name: string,
   text: string,
