@@ -1,4 +1,4 @@
-/** Sam's move with Nora as his only customer: the system and the conditions that puzzles and sandbox share. */
+/** Sam's move with Nora as his only customer: the system and the conditions that its puzzles use. */
 
 import { adapt, anyOf, keyMoment, ms, now, range, run, second, withoutNodes } from '#/course/author';
 import scenario, { moveAt } from './scenario';
@@ -35,7 +35,7 @@ export const losesOrder = run.has({ type: 'dropped', kind: 'order' });
 export const keepsOrderBack = run.has({ type: 'sent', kind: 'order' }, { atMost: 2 });
 export const hasPhoneCrashed = run.has({ type: 'crashed', node: 'nora' });
 
-export const samMoves = { type: 'persisted', key: 'moved at' } as const;
+const samMoves = { type: 'persisted', key: 'moved at' } as const;
 const isElmStreetClosed = now.node('old', { state: { isOpen: false } });
 
 export const keepsOldAddress = keyMoment(
