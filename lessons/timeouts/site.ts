@@ -1,4 +1,4 @@
-/** The running site that the puzzles and the sandbox share, and the conditions that tell its runs apart. */
+/** The running site that the puzzles share, and the conditions that tell its runs apart. */
 
 import { keyMoment, ms, now, run, second, set } from '#/course/author';
 import lessonScenario, { evenWork } from './scenario';
@@ -36,8 +36,7 @@ export const areUsersOffline = now.node('users', { status: 'crashed' });
 export const isBlocked = run.hasFacts({ isBlocked: true });
 export const isLossy = run.hasFacts({ isLossy: true });
 export const isDelayed = run.counts('linkDelayMs', { atLeast: 1 });
-/** Each of these alone takes longer than a user waits. */
-export const isLinkTooSlow = run.counts('linkDelayMs', { atLeast: 1000 });
+/** The queue alone takes longer than a user waits. */
 export const isQueueTooLong = run.counts('backlogMs', { atLeast: 1000 });
 /** The database can handle fewer than the 50 requests per second that users send. */
 export const isTooSlow = run.counts('workMs', { atLeast: 21 });
@@ -46,7 +45,7 @@ export const givesUp = { person: 'Nora', mood: 'annoyed', says: 'I give up!' } a
 
 const databaseAt8 = (measure: 'wasted work' | 'errors', bounds: { atLeast?: number; atMost?: number }) =>
   run.measures(measure, [7, 8], { node: 'database', ...bounds });
-export const hasDeadline = now.params({ propagatesDeadline: true });
+const hasDeadline = now.params({ propagatesDeadline: true });
 
 export const worksForNobody = keyMoment(
   8 * second,

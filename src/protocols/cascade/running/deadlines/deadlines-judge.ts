@@ -1,0 +1,153 @@
+/** Judges a database whose users leave after a while: who gets an answer in time, and which work is wasted. */
+
+import { asMessage } from '#/engine/contracts/selectors';
+import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
+import type { Entry, EntryOf, Micros, Params } from '#/engine/sim';
+import { createMessageLog } from '../../../service/running/message-log';
+import { TIMEOUT_TIMER, WORK_TIMER } from '../../calls';
+import type { CascadeMessages } from '../../types';
+import { explainQuery } from './explain-query';
+import { GAP_US, getTravelUs, getWaitUs, MARGIN_US, PATIENCE_US, type Query } from './query';
+
+/** A request and all its messages have ended by the time that this many more users have come. */
+const KEPT_CALLS = 40;
+
+/**
+ * `late`: the answer arrived after its user had left. Then `backlog`: wait and work alone took too long, although
+ * the work was set to exactly one gap before the user came, and `travel`: they didn't, and the work was shorter
+ * than the margin.
+ * `had time`: it was skipped, although its answer would have come in time if it had been started instead.
+ */
+export type DeadlinesTag = Status | 'late' | 'backlog' | 'travel' | 'had time';
+
+export interface HeldQuery {
+  readonly call: number;
+  readonly hasLeft: boolean;
+}
+
+export interface DeadlinesFacts {
+  /** The request at work, and then the queue. */
+  readonly held: readonly HeldQuery[];
+  /** How the latest user's wait ended. */
+  readonly status: Status;
+  /** The requests that the database finished, but whose users left without the answer. */
+  readonly wastedCount: number;
+  /** The requests that the database skipped, or had no room for. */
+  readonly rejectedCount: number;
+}
+
+function listCauses(query: Query): DeadlinesTag[] {
+  const { turn, reply, request, leftUs } = query;
+  if (!turn || reply?.end?.type !== 'delivered') return [];
+  const waitUs = getWaitUs(query);
+  if (reply.sent.kind === 'rejection')
+    return getTravelUs(request) + waitUs + turn.workUs + getTravelUs(reply) < PATIENCE_US ? ['had time'] : [];
+  if (leftUs === null) return [];
+  const isBacklog =
+    turn.workUs === GAP_US && turn.workSinceUs <= request.sent.at && waitUs + GAP_US >= PATIENCE_US;
+  const isTravel = turn.workUs < MARGIN_US && waitUs + turn.workUs < PATIENCE_US;
+  return ['late', ...(isBacklog ? (['backlog'] as const) : []), ...(isTravel ? (['travel'] as const) : [])];
+}
+
+/** Creates a judge for a database with one worker, which takes the oldest request first. */
+export function createDeadlinesJudge(
+  params: Params,
+  report: (outcome: Outcome<DeadlinesTag>) => void,
+): RunningJudge<DeadlinesFacts> {
+  const marginUs = params.propagatesDeadline ? Number(params.minRemainingUs) : null;
+  const logMessage = createMessageLog();
+  const queries = new Map<number, Query>();
+  let held: Query[] = [];
+  let invokedId = '';
+  let work = { us: 0, sinceUs: 0 };
+  let counts = { status: 'right' as Status, wastedCount: 0, rejectedCount: 0 };
+
+  function endQuery(query: Query, status: Status, endUs: Micros): void {
+    counts = { ...counts, status };
+    report({
+      id: query.id,
+      node: 'users',
+      startUs: query.request.sent.at,
+      endUs,
+      status,
+      listTags: () => [status, ...listCauses(query)],
+      explain: () => explainQuery(query, marginUs),
+    });
+  }
+
+  /** Runs when the work is finished and when the user leaves, which happen in either order. */
+  function countWaste({ reply, leftUs }: Query): void {
+    if (reply?.sent.kind === 'answer' && leftUs !== null)
+      counts = { ...counts, wastedCount: counts.wastedCount + 1 };
+  }
+
+  function takeTurn(query: Query, atUs: Micros): void {
+    query.turn = { atUs, workUs: work.us, workSinceUs: work.sinceUs };
+  }
+
+  function onSent(sent: EntryOf<'sent'>): void {
+    const message = logMessage(sent);
+    const {
+      kind,
+      body: { call },
+    } = asMessage<CascadeMessages>(sent);
+    if (kind === 'request') {
+      queries.delete(call - KEPT_CALLS);
+      queries.set(call, {
+        id: invokedId,
+        call,
+        request: message,
+        turn: null,
+        reply: null,
+        crash: null,
+        leftUs: null,
+      });
+      return;
+    }
+    const query = queries.get(call) as Query;
+    query.reply = message;
+    held = held.filter((other) => other !== query);
+    countWaste(query);
+    if (kind === 'answer') return;
+    counts = { ...counts, rejectedCount: counts.rejectedCount + 1 };
+    // Only a full queue rejects a request as it arrives.
+    if (query.request.end?.event !== sent.event) takeTurn(query, sent.at);
+  }
+
+  function onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {
+    const { kind, body } = asMessage<CascadeMessages>(logMessage(end).sent);
+    const query = queries.get(body.call) as Query;
+    if (end.type === 'dropped') return;
+    if (kind === 'request') held.push(query);
+    else if (query.leftUs === null) endQuery(query, kind === 'answer' ? 'right' : 'error', end.at);
+  }
+
+  function onTimeout({ name, at }: Entry & { name: string }): void {
+    const query = queries.get(Number(name.slice(TIMEOUT_TIMER.length))) as Query;
+    query.leftUs = at;
+    countWaste(query);
+    endQuery(query, 'unknown', at);
+  }
+
+  return {
+    onEntry(entry) {
+      if (entry.type === 'sent') onSent(entry);
+      else if (entry.type === 'delivered' || entry.type === 'dropped') onMessageEnd(entry);
+      else if (entry.type === 'invoked') invokedId = entry.op;
+      else if (entry.type === 'timer set' && entry.name.startsWith(WORK_TIMER))
+        takeTurn(held[0] as Query, entry.at);
+      else if (entry.type === 'timer fired' && entry.node === 'users') onTimeout(entry);
+      else if (entry.type === 'crashed') for (const query of held.splice(0)) query.crash = entry;
+      else if (
+        entry.type === 'command' &&
+        entry.command.verb === 'set' &&
+        entry.command.param === 'databaseWorkUs'
+      )
+        work = { us: Number(entry.command.value), sinceUs: entry.at };
+    },
+    getFacts: () => ({
+      ...counts,
+      held: held.map(({ call, leftUs }) => ({ call, hasLeft: leftUs !== null })),
+    }),
+  };
+}
