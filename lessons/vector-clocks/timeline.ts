@@ -5,23 +5,18 @@ const PLANS = [
   { value: 'pizza', writer: 'A', tone: 'stored' },
   { value: 'soup', writer: 'B', tone: 'plain' },
   { value: 'sushi', writer: 'B', tone: 'plain' },
-  { value: 'tacos', writer: 'C', tone: 'plain' },
 ] as const;
 
 const pizza = toVersion('pizza', 'A');
 const soup = toVersion('soup', 'B');
 const sushi = toVersion('sushi', 'B');
 const secondSushi = toVersion('sushi', 'B', 2);
-const tacos = toVersion('tacos', 'C');
 const CONFLICTS = [
   [pizza, soup],
   [pizza, sushi],
   [pizza, secondSushi],
-  [pizza, tacos],
   [soup, secondSushi],
-  [sushi, tacos],
   [pizza, soup, secondSushi],
-  [pizza, sushi, tacos],
 ];
 
 const update = { type: 'sent', kind: 'replicate' } as const;

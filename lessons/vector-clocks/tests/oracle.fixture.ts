@@ -55,7 +55,7 @@ export default oracle;
 
 export const laneOracle: LaneOracle = ({ label, texts }) => {
   const plans = texts.filter(
-    (text, i) => /^(pizza|sushi|tacos)$/.test(text) && /^[ABCv]\d/.test(texts[i + 1] ?? ''),
+    (text, i) => /^(pizza|sushi)$/.test(text) && /^[ABCv]\d/.test(texts[i + 1] ?? ''),
   );
   return label === (plans.length > 0 ? `has ${plans.join(', ')}` : '');
 };

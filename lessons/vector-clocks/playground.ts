@@ -1,0 +1,63 @@
+import { definePlayground } from '#/course/author';
+import { dinner } from '#/protocols/register/running/dinner';
+
+export default definePlayground({
+  system: dinner,
+  rows: [
+    {
+      id: 'number',
+      label: 'One number',
+      rule: 'The highest number wins. In a tie, Cem beats Bob, and Bob beats Ann.',
+      params: { merge: 'last writer wins' },
+    },
+    {
+      id: 'ties',
+      label: 'Keep ties',
+      rule: 'The highest number wins. Plans with equal numbers stay as siblings.',
+      params: { merge: 'keep ties' },
+    },
+    {
+      id: 'vectors',
+      label: 'Vectors',
+      rule: 'A phone drops a plan only for a version that dominates it.',
+      params: { merge: 'siblings' },
+    },
+  ],
+  sliders: ['delay', 'loss'],
+  meters: [
+    { type: 'wrong', label: 'erased' },
+    { type: 'gauge', gauge: 'siblings', label: 'in conflict' },
+  ],
+  goals: [
+    {
+      id: 'older-plan-wins',
+      text: 'Make “One number” erase a plan, and keep an older one.',
+      hint: 'Ann’s turn comes after Cem’s, but Cem wins a tie. Cut the link between their phones.',
+      conclusion: 'One number can’t even promise that the latest choice wins.',
+      needs: [{ row: 'number', tag: 'older-wins' }],
+      solution: [{ type: 'cut', link: 'A-C' }],
+    },
+    {
+      id: 'three-siblings',
+      text: 'With “Vectors”, how many plans can pile up on a phone? Get three.',
+      hint: 'Cut all three links until everybody has chosen. Then press “Repair all”.',
+      conclusion: 'Three is the most: each writer’s new plan dominates its older ones.',
+      needs: [{ row: 'vectors', tag: 'three-plans' }],
+      solution: [
+        { type: 'cut', link: 'A-B' },
+        { type: 'cut', link: 'B-C' },
+        { type: 'cut', link: 'A-C' },
+        4,
+        { type: 'repair' },
+      ],
+    },
+    {
+      id: 'conflict-after-conflict',
+      text: 'With “Vectors”, make a choice end one conflict, and start the next.',
+      hint: 'The choice that ends a conflict is an update too. Make updates slower than the turns.',
+      conclusion: 'No plan is erased unseen, but conflicts can keep coming back.',
+      needs: [{ row: 'vectors', tag: 'new-conflict' }],
+      solution: [{ type: 'set', slider: 'delay', value: 220 }],
+    },
+  ],
+});

@@ -1,0 +1,226 @@
+import { range } from 'd3-array';
+import { describe, expect, it } from 'vitest';
+import { createSnapshot } from '#/engine/results/snapshot';
+import { createEndlessSimulation, type KeptOutcome } from '#/engine/running/endless-run';
+import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
+import { type Claim, checkClaims, splitNames, traceMessages } from '#/engine/running/trace-oracle.fixture';
+import type { Entry, HistoryEvent } from '#/engine/sim';
+import type { Cell } from '../cell';
+import { createPlanSpec, findLostPlans } from '../edit-specs';
+import type { ReplicaRecord } from '../types';
+import { dinner } from './dinner';
+import type { PlanFacts } from './plan-judge';
+
+const DESIGNS = ['last writer wins', 'keep ties', 'siblings'].map((merge) => ({ params: { merge } }));
+const PHONES = ['A', 'B', 'C'];
+const NAMES = ['Ann', 'Bob', 'Cem'];
+const DISHES = ['pizza', 'sushi', 'tacos'];
+
+/** The phones change the plan apart, and meet again. */
+const apart = recordSession(dinner, DESIGNS);
+for (const link of ['A-B', 'B-C', 'A-C']) apart.session.apply({ type: 'cut', link });
+apart.waitGaps(6);
+apart.session.apply({ type: 'repair' });
+apart.waitGaps(12);
+
+const plays = [apart, ...range(24).map((seed) => playRandomly(dinner, DESIGNS, seed))];
+const runs = plays.flatMap(({ session, runs: recorded }) =>
+  recorded.map((run, row) => ({
+    ...run,
+    params: DESIGNS[row]?.params ?? { merge: '' },
+    nowUs: session.nowUs,
+    wrongCount: session.runs[row]?.wrongCount,
+  })),
+);
+
+const listTurns = (cell: Cell | undefined) =>
+  (cell?.versions ?? []).filter(({ writer }) => writer).map(({ value }) => value as number);
+
+/** Returns each event in which a phone got a choice or an update, with its plans before and after. */
+function readSteps(trace: readonly Entry[]) {
+  const saves = new Map(trace.flatMap((entry) => (entry.type === 'persisted' ? [[entry.event, entry]] : [])));
+  const cells: Record<string, Cell | undefined> = {};
+  return traceMessages(trace)
+    .filter(({ sent, fate }) => fate === 'delivered' && ['choose', 'replicate'].includes(sent.kind))
+    .sort((a, b) => Number(a.end?.id) - Number(b.end?.id))
+    .map(({ sent, end }) => {
+      const { event, at } = end as Entry;
+      const body = sent.body as { cell?: Cell; value?: number };
+      const before = listTurns(cells[sent.to]);
+      const cell = (saves.get(event)?.value as ReplicaRecord | undefined)?.cells[''] ?? cells[sent.to];
+      cells[sent.to] = cell;
+      const copies = PHONES.map((phone) => listTurns(cells[phone]));
+      const [phone, chosen, incoming] = [String(sent.to), body.value, listTurns(body.cell)];
+      return { event, at, phone, chosen, incoming, before, after: listTurns(cell), cell, copies };
+    });
+}
+
+function createOracle(trace: readonly Entry[], merge: string) {
+  const allSteps = readSteps(trace);
+  const messages = traceMessages(trace);
+  const getChoice = (turn: number) => allSteps.find(({ chosen }) => chosen === turn);
+  const getNumber = (turn: number) => getChoice(turn)?.cell?.versions[0]?.versionNumber;
+  const getVector = (turn: number) => getChoice(turn)?.cell?.vector ?? {};
+  const getStamp = (turn: number) =>
+    merge === 'siblings'
+      ? PHONES.flatMap((phone) => (getVector(turn)[phone] ? `${phone}${getVector(turn)[phone]}` : [])).join(
+          ' ',
+        )
+      : `v${getNumber(turn)}`;
+  const formatPlan = (turn: number) => `${DISHES[turn % 3]} (${getStamp(turn)})`;
+  const toPhone = (name = '') => PHONES[NAMES.indexOf(name)];
+
+  return ({ id, endUs, moment }: KeptOutcome) => {
+    const invoked = trace.find((entry) => entry.type === 'invoked' && entry.op === id);
+    const turn = Number(invoked && 'value' in invoked && invoked.value);
+    const steps = allSteps.filter(({ event }) => event <= moment.view.index);
+    const own = getChoice(turn);
+    const met = steps.filter(({ before, incoming }) => [...before, ...incoming].includes(turn));
+    const defeat = met.find(({ after }) => !after.includes(turn));
+    const shared = steps.filter(({ after }) => after.includes(turn) && after.length > 1);
+    const conflict = shared.find(({ after }) => after.length === 3) ?? shared[0];
+    const siblings = conflict?.after.filter((other) => other !== turn) ?? [];
+    const winners = defeat?.after ?? [];
+    const isAgreed = steps.some(({ copies }) => copies.every((copy) => copy.join() === `${turn}`));
+    const isKept = allSteps.some(
+      ({ event, copies, before, chosen }) =>
+        (chosen !== undefined && before.includes(turn)) ||
+        (event >= moment.view.index && copies.flat().includes(turn)),
+    );
+    const isStored = steps.at(-1)?.copies.flat().includes(turn);
+    const unfinished =
+      isKept || isStored || endUs === (invoked?.at ?? 0) + dinner.gapUs ? 'unsynced' : 'wrong';
+    const saved = isAgreed ? 'right' : unfinished;
+    const status = own ? saved : 'error';
+    const tags = [
+      status,
+      status === 'wrong' && winners.every((other) => other < turn) ? 'older-wins' : [],
+      siblings.length === 2 ? 'three-plans' : [],
+      conflict && Number(own?.before.length) > 1 ? 'new-conflict' : [],
+    ].flat();
+    const checkOwn = (name = '', plan = '') =>
+      expect([name, plan]).toEqual([NAMES[turn % 3], formatPlan(turn)]);
+    const [rival = -1] = winners;
+    const miss = (cause: string, fates: string[]): Claim => [
+      new RegExp(`By the next turn, it hadn’t reached (\\w+)’s phone, because ${cause}`),
+      (name) => {
+        const update = messages.find(({ sent }) => sent.event === own?.event && sent.to === toPhone(name));
+        expect(met.filter(({ phone }) => phone === toPhone(name))).toEqual([]);
+        expect(endUs).toBe((invoked?.at ?? 0) + dinner.gapUs);
+        expect(fates).toContain((update?.end?.at ?? Infinity) < endUs ? update?.fate : 'late');
+      },
+    ];
+    const claims: Claim[] = [
+      [/(\w+) chose (\w+ \(.+?\))/, checkOwn],
+      [/to end a conflict/, () => expect(own?.before.length).toBeGreaterThan(1)],
+      [/after seeing (\w+ \(.+?\))/, (plan) => expect([plan]).toEqual(own?.before.map(formatPlan))],
+      [/All three phones then had only this plan/, () => expect(isAgreed).toBe(true)],
+      [
+        /(\w+)’s (\w+ \(.+?\)) lost (a tie )?to (\w+)’s (older|newer) (\w+ \(.+?\))/,
+        (name, plan, tie, rivalName, age, rivalPlan) => {
+          checkOwn(name, plan);
+          expect([rivalName, rivalPlan]).toEqual([NAMES[rival % 3], formatPlan(rival)]);
+          expect(age === 'older').toBe(Number(getChoice(rival)?.at) < Number(own?.at));
+          expect(Math.sign(Number(getNumber(rival)) - Number(getNumber(turn)))).toBe(tie ? 0 : 1);
+        },
+      ],
+      [/ on (\w+)’s phone/, (name) => expect(toPhone(name)).toBe(defeat?.phone)],
+      [
+        /and is gone\. (\w+) hadn’t seen (\w+)’s plan, and nobody was told/,
+        (name, owner) => {
+          const earlier = met.filter(({ event }) => event <= Number(getChoice(rival)?.event));
+          expect([name, owner, isKept]).toEqual([NAMES[rival % 3], NAMES[turn % 3], false]);
+          expect(earlier.map(({ phone }) => phone)).not.toContain(toPhone(name));
+        },
+      ],
+      [
+        /(\w+)’s phone kept it beside ([^,]+)/,
+        (name, list = '') => {
+          const plans = siblings.map((other) =>
+            siblings.length > 1 ? DISHES[other % 3] : formatPlan(other),
+          );
+          expect([toPhone(name), splitNames(list)]).toEqual([conflict?.phone, plans]);
+        },
+      ],
+      [/because the numbers are equal/, () => expect(new Set(conflict?.after.map(getNumber)).size).toBe(1)],
+      [
+        /because no version dominates/,
+        () => {
+          const isAhead = (a: number, b: number) =>
+            PHONES.some((phone) => (getVector(a)[phone] ?? 0) > (getVector(b)[phone] ?? 0));
+          expect(siblings.every((other) => isAhead(turn, other) && isAhead(other, turn))).toBe(true);
+        },
+      ],
+      miss('the update was lost', ['lost']),
+      miss('the link was cut', ['cut']),
+      miss('that phone was off', ['receiver down']),
+      miss('the update was too slow', ['late']),
+      [
+        /(\w+)’s phone was off, so no plan was saved/,
+        (name) => {
+          const { status: state } = moment.view.nodes.find((node) => node.id === toPhone(name)) ?? {};
+          expect([name, state, own]).toEqual([NAMES[turn % 3], 'crashed', undefined]);
+        },
+      ],
+    ];
+    const siblingCount = new Set(steps.flatMap(({ after }) => (after.length > 1 ? after : []))).size;
+    return { tags, claims, siblingCount };
+  };
+}
+
+describe('the judge of a dinner plan', () => {
+  it('finds exactly the erased plans that the spec finds, and none with version vectors', () => {
+    for (const run of runs) {
+      const history: HistoryEvent[] = [];
+      const simulation = createEndlessSimulation(dinner, run.params, { trace: null, history });
+      for (const entry of run.trace) {
+        if (entry.type !== 'command') continue;
+        while (simulation.index < entry.event - 1) simulation.next();
+        expect(simulation.apply(entry.command, entry.at)).toBeNull();
+      }
+      while ((simulation.nextAt() ?? Infinity) <= run.nowUs) simulation.next();
+      const state = { view: simulation.view(), history, metrics: null };
+      const snapshot = createSnapshot(
+        dinner.scenario,
+        dinner.module,
+        createPlanSpec('no plan'),
+        state,
+        false,
+      );
+      const erased = listFinalOutcomes(run)
+        .filter(({ status }) => status === 'wrong')
+        .map(({ id }) => String(snapshot.requests.find((request) => request.id === id)?.value));
+      const lost = findLostPlans(snapshot, 'no plan');
+      // A recording can miss an outcome that changes just as it leaves the strip. The count has it.
+      expect(lost).toEqual(expect.arrayContaining(erased));
+      expect(run.wrongCount).toBe(lost.length);
+      if (run.params.merge === 'siblings') expect(lost).toEqual([]);
+    }
+  });
+
+  it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
+    const seen = new Set<string>();
+    const known = new Set<string>();
+    for (const run of runs) {
+      const readOutcome = createOracle(run.trace, run.params.merge);
+      for (const [outcome, text] of run.outcomes) {
+        const { tags, claims, siblingCount } = readOutcome(outcome);
+        const { value } = dinner.gauges.siblings?.read(outcome.moment.facts as PlanFacts, 0) ?? {};
+        expect([outcome.status, outcome.listTags(), value], text).toEqual([tags[0], tags, siblingCount]);
+        checkClaims(text, claims, seen);
+        for (const [pattern] of claims) known.add(pattern.source);
+      }
+    }
+    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
+  });
+});
+
+it('says that the delay exceeds a turn exactly where one number erases a plan', () => {
+  for (const value of range(100, 341, 40)) {
+    const { session, runs: recorded, waitGaps } = recordSession(dinner, DESIGNS.slice(0, 1));
+    session.apply({ type: 'set', slider: 'delay', value });
+    waitGaps(9);
+    const isWrong = recorded.flatMap(listFinalOutcomes).some(({ status }) => status === 'wrong');
+    expect(dinner.sliders.delay?.describeLimit?.(session.settings.values).isCrossed).toBe(isWrong);
+  }
+});

@@ -1,0 +1,110 @@
+/** Explains what became of a dinner plan, in at most two sentences. */
+
+import type { Explanation, Status } from '#/engine/running/running-system';
+import type { EntryOf, Micros, Params } from '#/engine/sim';
+import { formatList } from '#/engine/text';
+import {
+  type Choice,
+  type Comparison,
+  getChooser,
+  getPhoneOwner,
+  listEntries,
+  type Plan,
+  type Update,
+} from './plan';
+
+const getDish = ({ turn }: Plan) => getChooser(turn).dish;
+const getName = ({ turn }: Plan) => getChooser(turn).name;
+const formatPlan = (plan: Plan) => `${getDish(plan)} (${plan.stamp})`;
+const formatPhone = (phone: string) => `${getPhoneOwner(phone).name}’s phone`;
+
+/** Names one plan with its version, and several without. */
+const formatPlans = (plans: readonly Plan[]) =>
+  formatList(plans.map(plans.length > 1 ? getDish : formatPlan));
+
+function describeChoice({ plan, seen }: Choice): string {
+  const choice = `${getName(plan)} chose ${formatPlan(plan)}`;
+  if (seen.length > 1) return `${choice} to end a conflict.`;
+  return seen.some((other) => getName(other) !== getName(plan))
+    ? `${choice} after seeing ${formatPlans(seen)}.`
+    : `${choice}.`;
+}
+
+function describeDefeat({ plan }: Choice, { rivals, phone }: Comparison, isErased: boolean): string {
+  const rival = rivals[0] as Plan;
+  const verb = rival.versionNumber === plan.versionNumber ? 'lost a tie to' : 'lost to';
+  const winner = `${getName(rival)}’s ${rival.turn < plan.turn ? 'older' : 'newer'} ${formatPlan(rival)}`;
+  const defeat = `${getName(plan)}’s ${formatPlan(plan)} ${verb} ${winner}`;
+  return isErased
+    ? `${defeat}, and is gone. ${getName(rival)} hadn’t seen ${getName(plan)}’s plan, and nobody was told.`
+    : `${defeat} on ${formatPhone(phone)}.`;
+}
+
+function describeConflict({ phone, rivals }: Comparison, { merge }: Params): string {
+  const reason = merge === 'siblings' ? 'no version dominates' : 'the numbers are equal';
+  return `${formatPhone(phone)} kept it beside ${formatPlans(rivals)}, because ${reason}.`;
+}
+
+const DROP_CAUSES: Partial<Record<EntryOf<'dropped'>['reason'], string>> = {
+  lost: 'the update was lost',
+  cut: 'the link was cut',
+  'receiver down': 'that phone was off',
+};
+
+function describeMiss({ plan, reached }: Choice, endUs: Micros): string {
+  const { sent, end } = plan.updates.find((update) => !reached.has(update.sent.to)) as Update;
+  const cause =
+    end?.type === 'dropped' && end.at < endUs ? DROP_CAUSES[end.reason] : 'the update was too slow';
+  return `By the next turn, it hadn’t reached ${formatPhone(sent.to)}, because ${cause}.`;
+}
+
+/** Returns the sentences, and the comparison that they are about. */
+function describeOutcome(choice: Choice, status: Status, endUs: Micros, params: Params) {
+  const { defeat, conflict } = choice;
+  const opening = describeChoice(choice);
+  if (status === 'right') return { text: `${opening} All three phones then had only this plan.` };
+  if (defeat && (status === 'wrong' || !conflict))
+    return { text: describeDefeat(choice, defeat, status === 'wrong'), comparison: defeat };
+  if (conflict) return { text: `${opening} ${describeConflict(conflict, params)}`, comparison: conflict };
+  return { text: `${opening} ${describeMiss(choice, endUs)}` };
+}
+
+/** @param choice As it was at `endUs`. */
+export function explainChoice(choice: Choice, status: Status, endUs: Micros, params: Params): Explanation {
+  const { text, comparison } = describeOutcome(choice, status, endUs, params);
+  const isDefeat = comparison === choice.defeat;
+  const plans = [choice.plan, ...(comparison?.rivals.slice(0, isDefeat ? 1 : undefined) ?? [])];
+  const phones = plans.map(({ turn }): string => getChooser(turn).phone);
+  // The updates between the rivals show why neither had seen the other's plan.
+  const updates = plans
+    .flatMap((plan) => plan.updates)
+    .filter(({ sent }) => !comparison || phones.includes(sent.to));
+  const marks: Explanation['marks'][number][] = plans.map((plan) => ({
+    node: getChooser(plan.turn).phone,
+    at: plan.at,
+    label: `${getDish(plan)} ${plan.stamp}`,
+    tone: 'stored',
+  }));
+  if (comparison) {
+    const label = isDefeat ? `drops ${getDish(choice.plan)}` : `keeps ${plans.length} plans`;
+    updates.push(comparison.update);
+    marks.push({
+      node: comparison.phone,
+      at: comparison.at,
+      label,
+      tone: status === 'wrong' ? 'failed' : 'waiting',
+    });
+  }
+  return {
+    text,
+    entries: updates.flatMap(listEntries),
+    marks,
+    omitsRepeats: plans.some((plan) => plan.isResent),
+  };
+}
+
+export const explainPhoneOff = ({ to, at }: EntryOf<'dropped'>): Explanation => ({
+  text: `${formatPhone(to)} was off, so no plan was saved.`,
+  entries: [],
+  marks: [{ node: to, at, label: 'can’t choose', tone: 'failed' }],
+});
