@@ -32,7 +32,7 @@ function explainAboveCause({ line, earlier }: Inversion, params: Params): string
   return [harm, `${capitalize(skewed.node)}’s clock was ${error}, and the message took only ${trip}.`];
 }
 
-function explainDrop({ to, reason }: EntryOf<'dropped'>): string {
+export function explainDrop({ to, reason }: EntryOf<'dropped'>): string {
   const name = capitalize(to);
   const causes: Partial<Record<typeof reason, string>> = {
     lost: 'the message was lost',
