@@ -50,7 +50,7 @@ function drawCopy(run: SceneRun, node: string, isHeldBack: boolean): Mark {
 }
 
 /** Says why a replica holds a write back. Empty if it holds none. */
-function describeWait(replica: NodeView): string {
+export function describeWait(replica: NodeView): string {
   if (replica.timers.some(({ name }) => isCommitWaitTimer(name))) return 'waits';
   return Object.keys(getNodeState<ReplicaState>(replica)?.awaitingTimestamp ?? {}).length > 0 ? 'asks T' : '';
 }

@@ -1,0 +1,68 @@
+import { definePlayground } from '#/course/author';
+import { cancellations } from '#/protocols/time/running/cancellations';
+
+export default definePlayground({
+  system: cancellations,
+  rows: [
+    {
+      id: 'hybrid',
+      label: 'Hybrid',
+      rule: 'A server stamps a write with its hybrid clock, and says “done” at once.',
+      params: { timestamps: 'hybrid' },
+    },
+    {
+      id: 'wait',
+      label: 'Wait',
+      rule: 'A server stamps a write with its hybrid clock, and hides it for the commit wait.',
+      params: { timestamps: 'hybrid' },
+      ownSliders: ['wait'],
+    },
+    {
+      id: 'server',
+      label: 'Ask T',
+      rule: 'A server asks the timestamp server T before it saves a write.',
+      params: { timestamps: 'oracle' },
+    },
+  ],
+  sliders: ['error', 'wait'],
+  meters: [
+    { type: 'wrong', label: 'reversed' },
+    { type: 'gauge', gauge: 'save', label: 'to save' },
+    { type: 'answered', label: 'confirmed' },
+  ],
+  goals: [
+    {
+      id: 'too-short-but-lucky',
+      text: 'Put the clocks further apart than the wait, so that “Hybrid” fails, but not “Wait”.',
+      hint: 'The way through the bank takes time too. Put the clocks just 10 ms further apart than the wait.',
+      conclusion: 'That was luck: the bank added 15 ms to the wait.',
+      needs: [
+        { row: 'wait', tag: 'lucky' },
+        { row: 'hybrid', tag: 'wrong', isSameRequest: true },
+      ],
+      solution: [{ type: 'set', slider: 'error', value: 25 }],
+    },
+    {
+      id: 'order-without-cancellation',
+      text: 'Make “Ask T” save an order but not its cancellation, while “Wait” saves both.',
+      hint: 'Each server needs T for its own write. Cut only the link from B to T.',
+      conclusion: 'T orders writes, but without its answer a server can’t save.',
+      needs: [
+        { row: 'server', tag: 'only-ordered' },
+        { row: 'wait', tag: 'cancelled', isSameRequest: true },
+      ],
+      solution: [{ type: 'cut', link: 'B-time' }],
+    },
+    {
+      id: 'cover-bad-clocks',
+      text: 'Set the clock error to 40 ms or more. Make “Wait” safe, however fast the bank is.',
+      hint: 'One clock is fast and the other slow, so the wait must cover both errors.',
+      conclusion: 'The order holds, but each save now waits for 80 ms or more.',
+      needs: [{ row: 'wait', tag: 'covered' }],
+      solution: [
+        { type: 'set', slider: 'error', value: 40 },
+        { type: 'set', slider: 'wait', value: 80 },
+      ],
+    },
+  ],
+});
