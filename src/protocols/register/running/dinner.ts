@@ -123,7 +123,7 @@ export const dinner: RunningSystem<PlanFacts, PlanTag> = {
     },
     loss: createLossSlider(LINKS),
   },
-  crashable: { A: [0, 60], B: [0, 60], C: [-92, 14] },
+  crashable: { A: [0, 60], B: [0, 60], C: [-92, 27] },
   cuttable: LINKS,
   createJudge: createPlanJudge,
 };

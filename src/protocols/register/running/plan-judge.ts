@@ -43,7 +43,6 @@ export function createPlanJudge(
 ): RunningJudge<PlanFacts> {
   /** By turn: the choices whose plan is on a phone or in an update. */
   const choices = new Map<number, Choice>();
-  const statuses = new WeakMap<Choice, Status>();
   const updatesInFlight = new Map<string, Update>();
   let facts: PlanFacts = { copies: {}, erasedTurns: [], siblingCount: 0 };
   let invoked: EntryOf<'invoked'>;
@@ -58,7 +57,7 @@ export function createPlanJudge(
     const { op: id, node, at: startUs } = choice.invoked;
     const tags = listTags(choice, status);
     const then = { ...choice, reached: new Set(choice.reached) };
-    statuses.set(choice, status);
+    choice.status = status;
     report({
       id,
       node,
@@ -109,8 +108,7 @@ export function createPlanJudge(
     const [only] = kept;
     const isAgreed = PEOPLE.every((person) => getCopy(person.phone).every((plan) => plan === only));
     const choice = only && isAgreed ? getChoice(only.turn) : undefined;
-    if (choice?.reached.size === PEOPLE.length && statuses.get(choice) !== 'right')
-      decide(choice, 'right', at);
+    if (choice?.reached.size === PEOPLE.length && choice.status !== 'right') decide(choice, 'right', at);
     removeGonePlans(at);
   }
 
@@ -153,7 +151,7 @@ export function createPlanJudge(
 
   function onEntry(entry: Entry): void {
     if (entry.type === 'invoked') {
-      if (latest && !statuses.has(latest)) decide(latest, 'unsynced', entry.at);
+      if (latest && !latest.status) decide(latest, 'unsynced', entry.at);
       invoked = entry;
     }
     if (entry.type === 'persisted') onSave(entry);

@@ -1,5 +1,6 @@
 /** What the judge of a dinner plan knows about one choice. */
 
+import type { Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
 
 /** In the order of their turns. Each person always picks the same dish. */
@@ -57,6 +58,8 @@ export interface Choice {
   conflict?: Comparison;
   /** True once a person has seen it and chosen another plan. */
   isReplaced: boolean;
+  /** The last one that was reported. */
+  status?: Status;
 }
 
 export const listEntries = ({ sent, end }: Update): Entry[] => (end ? [sent, end] : [sent]);
