@@ -1,4 +1,4 @@
-/** What the puzzles, the timeline and the sandbox share. */
+/** What the puzzles and the timeline share. */
 
 import { adapt, keyMoment, ms, not, range, run, second, withoutNodes } from '#/course/author';
 import scenario from './scenario';

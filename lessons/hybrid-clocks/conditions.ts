@@ -1,4 +1,4 @@
-/** What the puzzles, the timeline and the sandbox share. */
+/** What the puzzles and the timeline share. */
 
 import { adapt, keyMoment, ms, not, now, range, run } from '#/course/author';
 import shop from './scenario';
