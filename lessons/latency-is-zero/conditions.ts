@@ -1,4 +1,4 @@
-/** What the opening and the sandbox ask about a run. */
+/** What the puzzles ask about a run. */
 
 import { keyMoment, not, run } from '#/course/author';
 

@@ -1,4 +1,4 @@
-import { defineTimeline, ms, now } from '#/course/author';
+import { defineTimeline, ms } from '#/course/author';
 
 /** Shows that Nora's wait is a chain of round trips, each of which begins when the one before has ended. */
 export default defineTimeline({
@@ -17,14 +17,7 @@ export default defineTimeline({
     },
   ],
   marks: [
-    // Parallel requests share one arrow.
-    ...[1, 6].map((batchSize) => ({
-      on: { type: 'sent', kind: 'request', nth: 1 } as const,
-      label: `${12 / batchSize} requests`,
-      when: [now.params({ strategy: 'parallel', batchSize })],
-    })),
     { on: { type: 'completed', outcome: 'ok' }, label: 'has the menu' },
-    { on: { type: 'timer fired', node: 'phone', nth: 1 }, label: 'asks again', tone: 'waiting' },
     { on: { type: 'sent', kind: 'answer', nth: 1 }, label: 'first answer', tone: 'stored' },
   ],
 });

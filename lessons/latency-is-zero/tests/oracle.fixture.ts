@@ -33,11 +33,8 @@ const oracle: SceneOracle = (run) => {
     'Nora’s phone crashed before it had the menu.': hasCrashed('phone') && !end,
     'Nora’s phone crashed, and missed another visit.': hasCrashed('phone') && Boolean(end),
     '*. Nora’s phone crashed only later.': (fault) => hasCrashed('phone') && isTrueFault(run, fault),
-    'The phone repeats a request only once, and that wasn’t enough.': params.hedgeUs !== 0 && !end,
-    'The server crashed, and the phone never repeats a request.':
-      params.hedgeUs === 0 && hasCrashed('server') && !end,
-    'A message was lost, and the phone never repeats a request.':
-      params.hedgeUs === 0 && view.ledger.dropped > 0 && !end,
+    'The server crashed, and the phone never repeats a request.': hasCrashed('server') && !end,
+    'A message was lost, and the phone never repeats a request.': view.ledger.dropped > 0 && !end,
     'The (delay|faults) added * to her wait.': (wait) =>
       history.some(({ type }) => type === 'command') && (parseMs(wait) < waitMs || isWait(parseMs(wait))),
     'Travel took *, and the server worked for *.': (travel, work) => isWait(parseMs(travel) + parseMs(work)),

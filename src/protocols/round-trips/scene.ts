@@ -32,7 +32,8 @@ const MIDDLE_X = 210;
 /** From the middle to either end. Even in London, the wire has room for a message. */
 const getHalfSpan = (km: number) => Math.round(76 + 0.0047 * Math.min(km, 20_000));
 
-const getDishGlyph = (dish: number) => ['dish', 'pizza', 'sushi', 'taco'][dish % 4] as GlyphName;
+/** Picks the drawing of a dish by its number. */
+export const getDishGlyph = (dish: number) => ['dish', 'pizza', 'sushi', 'taco'][dish % 4] as GlyphName;
 
 function drawPhone(run: SceneRun, { all, ms, involved }: MenuFacts): Mark[] {
   const { view, at, mark, history } = run;

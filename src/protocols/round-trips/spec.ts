@@ -18,7 +18,7 @@ export const formatLoadTime = (ms: number): string =>
   ms < 1000 ? `${ms} ms` : `${Math.round(ms / 10) / 100} s`;
 
 /** The time that light needs for a kilometre of fibre. */
-const US_PER_KM = 5;
+export const US_PER_KM = 5;
 
 /** Derives the distance from the link's latency. */
 export function getDistanceKm({ links }: View): number {

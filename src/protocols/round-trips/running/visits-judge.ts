@@ -1,0 +1,116 @@
+/** Judges each of Nora's visits: whether the menu loaded, and within a second. */
+
+import { sum } from 'd3-array';
+import { getMessageKey } from '#/engine/running/message-key';
+import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
+import type { EntryOf, Params } from '#/engine/sim';
+import type { MenuMessages, MenuParams } from '../roles';
+import { US_PER_KM } from '../spec';
+import {
+  explainVisit,
+  type Flight,
+  isAnswered,
+  isHedged,
+  isSlow,
+  type Trip,
+  type Visit,
+  type VisitResult,
+} from './explain-visit';
+
+/** Nora starts near Cairo. */
+export const START_KM = 3400;
+
+/**
+ * `long-chain`: slow, although no message took longer than at the start. `needless-hedge`: the phone asked again, but
+ * the first answer came. `rescued`: only the repeat was answered.
+ */
+export type VisitTag = Status | 'long-chain' | 'needless-hedge' | 'rescued';
+
+export interface VisitFacts {
+  /** Of the menu on the phone. */
+  readonly dishCount: number;
+  readonly loadedDishes: readonly number[];
+  readonly isLoading: boolean;
+  readonly latest: VisitResult | null;
+  /** Menus that took over a second, or never loaded. */
+  readonly lateCount: number;
+}
+
+const isWorkedOn = ({ request, answer, crashUs }: Trip) =>
+  request.end?.type === 'delivered' && !answer && crashUs === undefined;
+
+const isNear = (flight: Flight | undefined) =>
+  flight?.end !== undefined && flight.end.at - flight.sent.at <= START_KM * US_PER_KM;
+
+function listTags(visit: Visit, { isRescued }: VisitResult, status: Status): VisitTag[] {
+  const { trips } = visit;
+  if (status === 'unsynced' && trips.every(({ request, answer }) => isNear(request) && isNear(answer)))
+    return [status, 'long-chain'];
+  if (status === 'error' || !isHedged(visit)) return [status];
+  return [status, isRescued ? 'rescued' : 'needless-hedge'];
+}
+
+export function createVisitsJudge(
+  params: Params,
+  report: (outcome: Outcome<VisitTag>) => void,
+): RunningJudge<VisitFacts> {
+  const strategy = params.strategy as MenuParams['strategy'];
+  const underWay = new Map<string, Flight>();
+  let dishCount = 0;
+  let visit: Visit;
+  let facts: VisitFacts = { dishCount, loadedDishes: [], isLoading: false, latest: null, lateCount: 0 };
+
+  function onSent(sent: EntryOf<'sent'>): void {
+    const { from: firstDish } = sent.body as MenuMessages['request'];
+    const flight = { sent };
+    underWay.set(getMessageKey(sent), flight);
+    const trip = visit.trips.find((other) => other.firstDish === firstDish && isWorkedOn(other));
+    if (sent.kind === 'request') visit.trips.push({ firstDish, request: flight });
+    else if (trip) trip.answer = flight;
+  }
+
+  function onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {
+    (underWay.get(getMessageKey(end)) as Flight).end = end;
+    underWay.delete(getMessageKey(end));
+    if (end.type === 'dropped' || end.kind !== 'answer' || !facts.isLoading) return;
+    const { from, count } = end.body as MenuMessages['answer'];
+    const dishes = Array.from({ length: count }, (_, index) => from + index);
+    facts = { ...facts, loadedDishes: [...facts.loadedDishes, ...dishes] };
+  }
+
+  function onCompleted({ op: id, outcome, at: endUs }: EntryOf<'completed' | 'late'>): void {
+    const startUs = visit.invoked.at;
+    const answered = visit.trips.filter(isAnswered);
+    const chain = strategy === 'sequential' ? answered : answered.slice(-1);
+    const result: VisitResult = {
+      isLoaded: outcome === 'ok',
+      waitUs: endUs - startUs,
+      workUs: sum(chain, ({ request, answer }) => Number(answer?.sent.at) - Number(request.end?.at)),
+      requestCount: visit.trips.length,
+      isRescued: isHedged(visit) && answered[0] === visit.trips[1],
+    };
+    const loadedStatus = isSlow(result) ? 'unsynced' : 'right';
+    const status = result.isLoaded ? loadedStatus : 'error';
+    const tags = listTags(visit, result, status);
+    const lateCount = facts.lateCount + Number(status !== 'right');
+    facts = { ...facts, isLoading: false, latest: result, lateCount };
+    const explain = explainVisit(visit, result, strategy);
+    report({ id, node: 'phone', startUs, endUs, status, listTags: () => tags, explain });
+  }
+
+  return {
+    onEntry(entry) {
+      if (entry.type === 'sent') onSent(entry);
+      else if (entry.type === 'delivered' || entry.type === 'dropped') onMessageEnd(entry);
+      else if (entry.type === 'completed') onCompleted(entry);
+      else if (entry.type === 'command' && entry.command.verb === 'set' && entry.command.param === 'dishes')
+        dishCount = Number(entry.command.value);
+      else if (entry.type === 'invoked') {
+        visit = { invoked: entry, dishCount, trips: [] };
+        facts = { ...facts, dishCount, loadedDishes: [], isLoading: true };
+      } else if (entry.type === 'crashed' && facts.isLoading)
+        for (const trip of visit.trips.filter(isWorkedOn)) trip.crashUs = entry.at;
+    },
+    getFacts: () => facts,
+  };
+}
