@@ -1,4 +1,4 @@
-/** What the puzzles and the sandbox ask about a run. */
+/** What the puzzles ask about a run. */
 
 import { keyMoment, not, now, run } from '#/course/author';
 
@@ -9,8 +9,7 @@ export const hasLoss = run.counts('missing', { atLeast: 1 });
 export const hasCrash = run.has({ type: 'crashed' });
 const showsRaw = now.node('tablet', { state: { current: { text: 'pizza raw' } } });
 
-export const isSeenInTime = run.hasFacts({ isSeenInTime: true });
-export const hasOverflowed = run.has({ type: 'dropped', reason: 'queue full' });
+const hasOverflowed = run.has({ type: 'dropped', reason: 'queue full' });
 export const losesTakeOut = run.has({ type: 'dropped', kind: 'take out' });
 
 export const doneIsSent = { type: 'sent', contains: 'pizza done' } as const;

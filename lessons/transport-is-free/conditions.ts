@@ -1,4 +1,4 @@
-/** What the puzzles and the sandbox ask about a run. */
+/** What the puzzles ask about a run. */
 
 import { keyMoment, not, now, run } from '#/course/author';
 
@@ -10,11 +10,8 @@ export const answer = (message: number) => ({ type: 'sent', kind: 'answer', mess
 
 export const isExpensive = run.counts('dollars', { atLeast: 50 });
 export const hasNoNews = run.counts('news', 0);
-export const hasGoneBack = run.hasFacts({ wasOverwritten: true });
-/** The phone's only note. A restarted phone goes back without one, because it has forgotten the newer status. */
-export const goesBack = { type: 'note', node: 'phone' } as const;
 const lostPush = { type: 'dropped', kind: 'change' } as const;
-export const losesPush = run.has(lostPush);
+const losesPush = run.has(lostPush);
 
 export const missesPush = keyMoment(
   { after: lostPush },

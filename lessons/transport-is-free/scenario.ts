@@ -19,7 +19,7 @@ const shortInterval = slider('poll-interval', 'Asks every', param('pollIntervalU
   default: 5,
 });
 
-/** The stage of the opening and the sandbox. */
+/** The stage of the opening. */
 export const shop = {
   ...scenario,
   tryStartUs: 0,

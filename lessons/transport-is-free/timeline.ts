@@ -1,5 +1,5 @@
-import { defineTimeline, run, second } from '#/course/author';
-import { goesBack, hasGoneBack, phoneGets } from './conditions';
+import { defineTimeline, second } from '#/course/author';
+import { phoneGets } from './conditions';
 
 const STATUSES = ['on its way', 'nearby', 'at the door'];
 
@@ -19,15 +19,9 @@ export default defineTimeline({
     { from: { type: 'persisted', key: 'latest' }, until: [], label: '{text}', tone: 'stored' },
   ],
   marks: [
-    { on: goesBack, label: 'old status is back', tone: 'harm' },
     ...STATUSES.map(
       (status) => ({ on: { ...phoneGets(status), nth: 1 }, label: `“${status}”`, tone: 'ok' }) as const,
     ),
-    {
-      on: { type: 'delivered', to: 'phone', contains: true },
-      label: '“{text}”',
-      when: [hasGoneBack, run.has(goesBack, 0)],
-    },
     {
       on: { type: 'delivered', kind: 'answer', message: 1, contains: null },
       label: '“not yet”',

@@ -155,7 +155,7 @@ interface TrackerState {
   sentBytes: number;
 }
 
-const NOT_MODIFIED_BYTES = 500;
+export const NOT_MODIFIED_BYTES = 500;
 
 function bill(ctx: UpdateContext, state: TrackerState, bytes: number): void {
   ctx.record({ kind: 'effect', name: 'billed', value: bytes });

@@ -156,9 +156,13 @@ export const ovenSpec = defineSpec({
 /** The bill is scaled to a million customers, at an assumed price per GB sent by the tracker. */
 const CUSTOMERS = 1_000_000;
 const DOLLARS_PER_GB = 0.09;
-const MAX_DELAY_US = 5_000_000;
+export const MAX_DELAY_US = 5_000_000;
 /** The sequence number of the tracker's page before the first report. A late answer can bring it back. */
 const NO_REPORT = 0;
+
+/** Returns the bill, to the cent, if the tracker sends this much to each customer. */
+export const toDollars = (bytes: number): number =>
+  Math.round((bytes / 1e9) * CUSTOMERS * DOLLARS_PER_GB * 100) / 100;
 
 export const formatDollars = (dollars: number): string =>
   `$${Number.isInteger(dollars) ? dollars : dollars.toFixed(2)}`;
@@ -231,7 +235,7 @@ export function measureBill(run: RunSnapshot) {
   });
   const sizes = getEffects<number>(run, 'billed');
   const bytes = sizes.reduce((total, { value }) => total + value, 0);
-  const dollars = Math.round((bytes / 1e9) * CUSTOMERS * DOLLARS_PER_GB * 100) / 100;
+  const dollars = toDollars(bytes);
   return {
     messages: sizes.length,
     // A restarted screen shows the latest report again.
@@ -247,8 +251,6 @@ export function measureBill(run: RunSnapshot) {
     unseen: reports.filter(({ isSent, isPending }) => isSent && isPending).length,
     /** True if the screen shows an older update than it has shown before. */
     isOverwritten: shown.some(({ value }) => value > Number(shown.at(-1)?.value)),
-    /** The same at any time, even if a later message has repaired it. */
-    wasOverwritten: shown.some(({ value }, i) => value < Number(shown[i - 1]?.value)),
     receipts: listReceipts(run),
     delivery: getRunParams<UpdateParams>(run.view).delivery,
     hasEnded: run.hasEnded,

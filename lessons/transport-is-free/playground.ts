@@ -1,0 +1,60 @@
+import { definePlayground } from '#/course/author';
+import { tracking } from '#/protocols/live-updates/running/tracking/tracking';
+
+export default definePlayground({
+  system: tracking,
+  rows: [
+    {
+      id: 'poll',
+      label: 'Poll',
+      rule: 'The tracker answers every poll with its whole page.',
+      params: {},
+    },
+    {
+      id: 'conditional',
+      label: 'Poll + 304',
+      rule: 'If a poll names the tracker’s latest report, the answer is a short 304.',
+      params: { hasConditionalPolls: true },
+    },
+    {
+      id: 'push',
+      label: 'Push + 304',
+      rule: 'The tracker also pushes each report. The phone still polls, and can get a 304.',
+      params: { hasConditionalPolls: true, delivery: 'both' },
+    },
+  ],
+  sliders: ['poll', 'reports'],
+  meters: [
+    { type: 'gauge', gauge: 'bill', label: 'paid in 12 s' },
+    { type: 'gauge', gauge: 'wait', label: 'longest wait' },
+  ],
+  goals: [
+    {
+      id: 'nothing-to-save',
+      text: 'Make “Poll + 304” send three new pages in a row, and no 304.',
+      hint: 'Let the courier report at least as often as the phone polls.',
+      conclusion: '304 saves nothing if there is news for every poll.',
+      needs: [{ row: 'conditional', tag: 'run-of-news' }],
+      solution: [
+        { type: 'set', slider: 'reports', value: 2 },
+        { type: 'set', slider: 'poll', value: 2 },
+      ],
+    },
+    {
+      id: 'same-page-three-times',
+      text: 'Make “Poll + 304” deliver the same page to Nora three times.',
+      hint: 'Raise Nora’s delay, so that her phone polls again before its answer is back.',
+      conclusion: 'Until the phone has the new page, its polls keep fetching that page.',
+      needs: [{ row: 'conditional', tag: 'repeated' }],
+      solution: [{ type: 'set', slider: 'delay', value: 1600 }],
+    },
+    {
+      id: 'ignored-page',
+      text: 'Make an old page reach “Push + 304” after a newer one.',
+      hint: 'Delay a page, so that the next push overtakes it. That happens sooner if reports are frequent.',
+      conclusion: 'The phone ignored the older page, but the shop paid for it.',
+      needs: [{ row: 'push', tag: 'ignored' }],
+      solution: [{ type: 'act', action: 'hold' }],
+    },
+  ],
+});

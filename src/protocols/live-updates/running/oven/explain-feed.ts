@@ -1,0 +1,109 @@
+/** Says how the picture on Sam's tablet got its age, and what the buffer did with a new picture. */
+
+import type { Explanation } from '#/engine/running/running-system';
+import type { EntryOf, Micros } from '#/engine/sim';
+import { formatCount, formatDuration, formatList } from '#/engine/text';
+import { second } from '#/engine/units';
+
+/** The pizza burns this long after it is done. */
+export const TOO_OLD_US = 10 * second;
+
+export interface Picture {
+  readonly invoked: EntryOf<'invoked'>;
+  readonly number: number;
+  readonly bytes: number;
+  sent?: EntryOf<'sent'>;
+  end?: EntryOf<'delivered' | 'dropped'>;
+}
+
+type LaneMark = Explanation['marks'][number];
+
+const listEntries = (...pictures: (Picture | null)[]) =>
+  pictures.flatMap((picture) => [picture?.sent, picture?.end]).filter((entry) => entry !== undefined);
+
+const markTaken = ({ invoked, number }: Picture): LaneMark => ({
+  node: 'camera',
+  at: invoked.at,
+  label: `#${number} taken`,
+  tone: 'stored',
+});
+
+/** Returns how long a picture that has been sent was in the buffer. */
+export const getBufferedUs = ({ invoked, sent }: Picture): Micros => Number(sent?.at) - invoked.at;
+
+function describeLoss({ number, end }: Picture): string {
+  const reason = end?.type === 'dropped' && end.reason;
+  if (reason === 'receiver down') return `#${number} found the tablet down.`;
+  return `#${number} ${reason === 'cut' ? 'hit the cut link' : 'got lost on the link'}.`;
+}
+
+/**
+ * @param shown The picture on the tablet.
+ * @param lost The latest picture that has failed on the link since then.
+ */
+export function explainView(shown: Picture, lost: Picture | null, atUs: Micros): () => Explanation {
+  const ageUs = atUs - shown.invoked.at;
+  const parts = [
+    [getBufferedUs(shown), 'in the buffer'],
+    [Number(shown.end?.at) - Number(shown.sent?.at), 'on the link'],
+    [atUs - Number(shown.end?.at), 'on the screen'],
+  ] as const;
+  const split = formatList(parts.flatMap(([us, place]) => (us > 0 ? `${formatDuration(us)} ${place}` : [])));
+  const text = `Sam sees #${shown.number} (${shown.bytes / 1000} kB). It is ${formatDuration(ageUs)} old: ${split}.`;
+  const look: LaneMark = {
+    node: 'tablet',
+    at: atUs,
+    label: 'Sam looks',
+    tone: ageUs < TOO_OLD_US ? 'ok' : 'harm',
+  };
+  return () => ({
+    text: lost ? `${text} ${describeLoss(lost)}` : text,
+    entries: listEntries(shown, lost),
+    marks: [markTaken(shown), look],
+  });
+}
+
+/** Explains a tablet without a picture. */
+export const explainBlank = (isDown: boolean, lost: Picture | null, atUs: Micros): Explanation => ({
+  text: isDown
+    ? 'Sam’s tablet is down.'
+    : `No picture has arrived since the tablet started.${lost ? ` ${describeLoss(lost)}` : ''}`,
+  entries: isDown ? [] : listEntries(lost),
+  marks: [{ node: 'tablet', at: atUs, label: 'no picture', tone: 'waiting' }],
+});
+
+/** @param aheadCount The pictures in the buffer, and the one that is being sent. */
+export function explainAdmission(picture: Picture, aheadCount: number): () => Explanation {
+  const text =
+    aheadCount === 0
+      ? `The link was free, so #${picture.number} didn’t have to wait.`
+      : `#${picture.number} joined the buffer, with ${formatCount(aheadCount, 'picture')} to be sent before it.`;
+  return () => ({ text, entries: listEntries(picture), marks: [markTaken(picture)] });
+}
+
+/**
+ * @param newest The picture for which the buffer had no room.
+ * @param sending The picture that kept the link busy.
+ */
+export function explainDrop(
+  dropped: Picture,
+  newest: Picture,
+  sending: Picture | null,
+  bufferSize: number,
+): () => Explanation {
+  const busy = `The link was still sending #${sending?.number}`;
+  const drop: LaneMark = {
+    node: 'camera',
+    at: newest.invoked.at,
+    label: `#${dropped.number} dropped`,
+    tone: 'waiting',
+  };
+  return () => ({
+    text:
+      dropped === newest
+        ? `${busy}, and ${formatCount(bufferSize, 'picture')} filled the buffer. So the camera dropped #${dropped.number}.`
+        : `${busy}, so #${dropped.number} had to wait. Then #${newest.number} took its place.`,
+    entries: listEntries(sending),
+    marks: [drop],
+  });
+}

@@ -1,0 +1,151 @@
+/** Judges the oven's feed once per second: how old Sam's picture is, and whether the buffer keeps the new one. */
+
+import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
+import type { EntryOf, Micros, Params } from '#/engine/sim';
+import { second } from '#/engine/units';
+import type { Update } from '../../types';
+import type { Admission } from './camera';
+import {
+  explainAdmission,
+  explainBlank,
+  explainDrop,
+  explainView,
+  getBufferedUs,
+  type Picture,
+  TOO_OLD_US,
+} from './explain-feed';
+
+/** A picture counts as small up to this size, and its wait in the buffer as long from this time on. */
+const SMALL_BYTES = 75_000;
+const LONG_WAIT_US = 5 * second;
+/** The age counts as steady after this many equal readings. */
+const STEADY_COUNT = 3;
+
+/**
+ * Of what Sam sees. `queued`: too old, after a long wait in the buffer. `small`: also small. `steady`: also of a steady
+ * age, while the camera sends exactly what the link carries. `skipped`: recent, and the picture before it was dropped.
+ */
+export type FeedTag = Status | 'queued' | 'small' | 'steady' | 'skipped';
+
+export interface FeedFacts {
+  readonly takenNumber: number;
+  readonly bufferedCount: number;
+  /** The picture on the tablet. */
+  readonly shownNumber: number | null;
+  /** Its age, when Sam last looked. */
+  readonly ageUs: Micros | null;
+  readonly droppedCount: number;
+}
+
+export function createFeedJudge(
+  params: Params,
+  report: (outcome: Outcome<FeedTag>) => void,
+): RunningJudge<FeedFacts> {
+  /** The pictures in the buffer or on the link, by number. */
+  const pictures = new Map<number, Picture>();
+  /** Those on the link, by their count there. */
+  const underWay = new Map<number, Picture>();
+  const rates: Record<string, unknown> = {};
+  /** The pictures that have replaced another. */
+  const replacements = new WeakSet<Picture>();
+  let invoked: EntryOf<'invoked'>;
+  let sending: Picture | null = null;
+  let shown: Picture | null = null;
+  let lost: Picture | null = null;
+  let isTabletDown = false;
+  let sameAgeCount = 0;
+  let facts: FeedFacts = {
+    takenNumber: 0,
+    bufferedCount: 0,
+    shownNumber: null,
+    ageUs: null,
+    droppedCount: 0,
+  };
+
+  function listViewTags(picture: Picture, ageUs: Micros): [Status, ...FeedTag[]] {
+    if (ageUs < TOO_OLD_US) return replacements.has(picture) ? ['right', 'skipped'] : ['right'];
+    if (getBufferedUs(picture) < LONG_WAIT_US) return ['wrong'];
+    const tags: [Status, ...FeedTag[]] = ['wrong', 'queued'];
+    if (picture.bytes <= SMALL_BYTES) tags.push('small');
+    if (sameAgeCount >= STEADY_COUNT && rates.pictureBytes === rates.bytesPerSecond) tags.push('steady');
+    return tags;
+  }
+
+  function reportView({ op, at }: EntryOf<'invoked'>): void {
+    const ageUs = shown && at - shown.invoked.at;
+    sameAgeCount = ageUs === facts.ageUs ? sameAgeCount + 1 : 1;
+    facts = { ...facts, ageUs };
+    const view = { id: `view at ${op}`, node: 'tablet', startUs: at, endUs: at };
+    if (shown && ageUs !== null) {
+      const tags = listViewTags(shown, ageUs);
+      report({ ...view, status: tags[0], listTags: () => tags, explain: explainView(shown, lost, at) });
+    } else {
+      const explanation = explainBlank(isTabletDown, lost, at);
+      report({ ...view, status: 'unknown', listTags: () => ['unknown'], explain: () => explanation });
+    }
+  }
+
+  function reportPicture(
+    { invoked: { op: id, at: startUs } }: Picture,
+    status: Status,
+    explain: Outcome['explain'],
+  ): void {
+    report({ id, node: 'camera', startUs, endUs: invoked.at, status, listTags: () => [status], explain });
+  }
+
+  function onTaken({ bytes, droppedNumber }: Admission): void {
+    const picture = { invoked, number: Number(invoked.value), bytes };
+    pictures.set(picture.number, picture);
+    const dropped = pictures.get(droppedNumber ?? 0);
+    const bufferedCount = facts.bufferedCount + Number(!dropped);
+    const droppedCount = facts.droppedCount + Number(Boolean(dropped));
+    facts = { ...facts, takenNumber: picture.number, bufferedCount, droppedCount };
+    if (dropped !== picture)
+      reportPicture(picture, 'right', explainAdmission(picture, sending ? bufferedCount : 0));
+    if (!dropped) return;
+    pictures.delete(dropped.number);
+    replacements.add(picture);
+    reportPicture(dropped, 'error', explainDrop(dropped, picture, sending, Number(params.bufferSize)));
+  }
+
+  function onSent(sent: EntryOf<'sent'>): void {
+    sending = pictures.get((sent.body as unknown as Update).sequenceNumber) as Picture;
+    sending.sent = sent;
+    underWay.set(sent.nth, sending);
+    facts = { ...facts, bufferedCount: facts.bufferedCount - 1 };
+  }
+
+  function onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {
+    const picture = underWay.get(end.nth) as Picture;
+    underWay.delete(end.nth);
+    pictures.delete(picture.number);
+    picture.end = end;
+    if (end.type === 'dropped') lost = picture;
+    else show(picture);
+  }
+
+  function show(picture: Picture | null): void {
+    shown = picture;
+    lost = null;
+    facts = { ...facts, shownNumber: picture?.number ?? null };
+  }
+
+  return {
+    onEntry(entry) {
+      if (entry.type === 'sent') onSent(entry);
+      else if (entry.type === 'delivered' || entry.type === 'dropped') onMessageEnd(entry);
+      else if (entry.type === 'timer fired') sending = null;
+      else if (entry.type === 'completed') onTaken(entry.observation.value as Admission);
+      else if (entry.type === 'command' && entry.command.verb === 'set')
+        rates[entry.command.param] = entry.command.value;
+      else if (entry.type === 'invoked') {
+        invoked = entry;
+        reportView(entry);
+      } else if (entry.type === 'crashed' || entry.type === 'restarted') {
+        isTabletDown = entry.type === 'crashed';
+        show(null);
+      }
+    },
+    getFacts: () => facts,
+  };
+}

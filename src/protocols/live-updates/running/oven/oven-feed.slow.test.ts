@@ -1,0 +1,213 @@
+import { cross, range } from 'd3-array';
+import { describe, expect, it } from 'vitest';
+import { listFinalOutcomes, playRandomly } from '#/engine/running/random-play.fixture';
+import { type Claim, checkClaims, parseMs, traceMessages } from '#/engine/running/trace-oracle.fixture';
+import type { Entry } from '#/engine/sim';
+import { second } from '#/engine/units';
+import { measureOven, ovenSpec } from '../../spec';
+import { createReplay, FATES, play, set } from '../replay.fixture';
+import type { FeedFacts } from './feed-judge';
+import { ovenFeed as system } from './oven-feed';
+
+const DESIGNS = [
+  { params: { bufferSize: 20, dropsOldest: false } },
+  { params: { bufferSize: 2, dropsOldest: false } },
+  { params: { bufferSize: 1, dropsOldest: true } },
+];
+type Design = (typeof DESIGNS)[number]['params'];
+
+const runs = [
+  ...range(30).map((seed) => playRandomly(system, DESIGNS, seed)),
+  // Random play seldom has a long overload.
+  play(system, DESIGNS, [set('bandwidth', 25), 30, set('bandwidth', 100), 9, set('size', 50), 30]),
+].flatMap(({ runs: recorded }) =>
+  recorded.map((run, row) => ({ ...run, params: DESIGNS[row]?.params as Design })),
+);
+
+const expectUs = (text: string, us: number) =>
+  expect(Math.abs(parseMs(text) - us / 1000)).toBeLessThanOrEqual(us < 999_500 ? 0.5 : 50);
+
+/** Rebuilds the buffer from the commands and the times of sending alone. */
+function readFeed(trace: readonly Entry[], { bufferSize, dropsOldest }: Design) {
+  const messages = traceMessages(trace).map((message) => ({
+    ...message,
+    number: (message.sent.body as { sequenceNumber: number }).sequenceNumber,
+  }));
+  const getParam = (name: string, id: number) =>
+    trace
+      .flatMap((entry) =>
+        entry.id < id &&
+        entry.type === 'command' &&
+        entry.command.verb === 'set' &&
+        entry.command.param === name
+          ? Number(entry.command.value)
+          : [],
+      )
+      .at(-1) as number;
+  const invocations = trace.filter(({ type }) => type === 'invoked');
+  const getBytes = (number: number) => getParam('pictureBytes', Number(invocations[number - 1]?.id));
+  const drops = new Map<number, number>();
+  const seconds = invocations.map(({ id, at }, index) => {
+    const number = index + 1;
+    const last = messages.findLast(({ sent }) => sent.id < id);
+    const endUs =
+      last && last.sent.at + (second * getBytes(last.number)) / getParam('bytesPerSecond', last.sent.id);
+    const waiting = range((last?.number ?? 0) + 1, number).filter((other) => !drops.has(other));
+    if (waiting.length === bufferSize) drops.set(dropsOldest ? Number(waiting[0]) : number, number);
+    const boot = trace.findLast((entry) => entry.id < id && ['crashed', 'restarted'].includes(entry.type));
+    const ended = messages.filter(({ end }) => end && end.id < id && end.id > (boot?.id ?? 0));
+    const shown = ended.findLast(({ fate }) => fate === 'delivered');
+    return {
+      id,
+      at,
+      sending: Number(endUs) > at ? last?.number : undefined,
+      waiting,
+      isDown: boot?.type === 'crashed',
+      shown,
+      age: shown ? number - shown.number : null,
+      droppedCount: drops.size,
+    };
+  });
+  const getSecond = (number: number) => seconds[number - 1] ?? expect.unreachable();
+
+  function readView(number: number) {
+    const { id, at, shown, age, isDown } = getSecond(number);
+    const bufferedUs = Number(shown?.sent.at) - (at - Number(age) * second);
+    const spans: Record<string, number> = {
+      'in the buffer': bufferedUs,
+      'on the link': Number(shown?.end?.at) - Number(shown?.sent.at),
+      'on the screen': at - Number(shown?.end?.at),
+    };
+    const claims: Claim[] = [
+      [
+        /Sam sees #(\d+) \((\d+) kB\)\. It is (\S+ s) old:/,
+        (seen, kB, old) => {
+          expect([Number(seen), 1000 * Number(kB)]).toEqual([shown?.number, getBytes(Number(seen))]);
+          expectUs(old, Number(age) * second);
+        },
+      ],
+      [
+        /(?:and )?(\d[\d.]* m?s) (in the buffer|on the link|on the screen)/,
+        (time, place) => expectUs(time, Number(spans[place])),
+      ],
+      [
+        /#(\d+) (got lost|hit the cut link|found)(?: on the link| the tablet down)?/,
+        (lost, fate) => {
+          const message = messages.find((other) => other.number === Number(lost));
+          expect([message?.fate, Number(message?.end?.id) < id]).toEqual([FATES[fate], true]);
+          expect(Number(lost)).toBeGreaterThan(shown?.number ?? 0);
+        },
+      ],
+      [/Sam’s tablet is down/, () => expect(isDown).toBe(true)],
+      [
+        /No picture has arrived since the tablet started/,
+        () => expect([isDown, shown]).toEqual([false, undefined]),
+      ],
+    ];
+    const isOld = Number(age) >= 10;
+    const isQueued = isOld && bufferedUs >= 5 * second;
+    const tags = {
+      unknown: !shown,
+      right: shown && !isOld,
+      wrong: isOld,
+      queued: isQueued,
+      small: isQueued && getBytes(Number(shown?.number)) <= 75_000,
+      steady:
+        isQueued &&
+        [1, 2].every((back) => getSecond(number - back).age === age) &&
+        getBytes(number) === getParam('bytesPerSecond', id),
+      skipped: shown && !isOld && drops.get(shown.number - 1) === shown.number,
+    };
+    return { claims, tags };
+  }
+
+  function readPicture(number: number) {
+    const { sending, waiting } = getSecond(number);
+    const expectOwn = (text: string) => expect(Number(text)).toBe(number);
+    const claims: Claim[] = [
+      [
+        /The link was free, so #(\d+) didn’t have to wait/,
+        (own) => expect([Number(own), sending]).toEqual([number, undefined]),
+      ],
+      [
+        /#(\d+) joined the buffer, with (\d+) pictures? to be sent before it/,
+        (own, count) => {
+          expectOwn(own);
+          expect(Number(count)).toBe(1 + waiting.filter((other) => drops.get(other) !== number).length);
+          expect(sending).toBeDefined();
+        },
+      ],
+      [
+        /The link was still sending #(\d+)/,
+        (busy) =>
+          expect([sending, getSecond(Number(drops.get(number))).sending]).toEqual([
+            Number(busy),
+            Number(busy),
+          ]),
+      ],
+      [
+        /(\d+) pictures filled the buffer\. So the camera dropped #(\d+)/,
+        (count, own) => expect([Number(count), Number(own)]).toEqual([waiting.length, drops.get(number)]),
+      ],
+      [
+        /so #(\d+) had to wait\. Then #(\d+) took its place/,
+        (own, next) => expect([Number(own), Number(next)]).toEqual([number, drops.get(number)]),
+      ],
+    ];
+    return { claims, tags: { right: !drops.has(number), error: drops.has(number) } };
+  }
+
+  return {
+    readView,
+    readPicture,
+    getSecond,
+    isEverSent: (n: number) => messages.some(({ number }) => number === n),
+  };
+}
+
+describe('the judge of the oven’s feed', () => {
+  it('finds a picture too old exactly when the spec’s screen is 10 s behind', () => {
+    for (const run of runs) {
+      const getSnapshot = createReplay(system, ovenSpec, run.params, run.trace);
+      for (const { node, status, moment } of listFinalOutcomes(run)) {
+        if (node !== 'tablet') continue;
+        const age = measureOven(getSnapshot(moment.view.index)).screen?.age ?? null;
+        expect(system.gauges.age?.read(moment.facts as FeedFacts, 0).value).toBe(age);
+        expect([status === 'wrong', status === 'unknown']).toEqual([Number(age) >= 10, age === null]);
+      }
+    }
+  });
+
+  it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
+    const seen = new Set<string>();
+    const known = new Set<string>();
+    for (const run of runs) {
+      const feed = readFeed(run.trace, run.params);
+      for (const outcome of listFinalOutcomes(run)) {
+        const number = outcome.startUs / second + 1;
+        const isView = outcome.node === 'tablet';
+        const { claims, tags } = isView ? feed.readView(number) : feed.readPicture(number);
+        expect(outcome.listTags()).toEqual(Object.entries(tags).flatMap(([tag, is]) => (is ? tag : [])));
+        checkClaims(outcome.explain().text, claims, seen);
+        if (outcome.status === 'error') expect(feed.isEverSent(number)).toBe(false);
+        if (isView)
+          expect(system.gauges.dropped?.read(outcome.moment.facts as FeedFacts, 0).value).toBe(
+            feed.getSecond(number).droppedCount,
+          );
+        for (const tag of outcome.listTags()) seen.add(tag);
+        for (const name of [...Object.keys(tags), ...claims.map(([{ source }]) => source)]) known.add(name);
+      }
+    }
+    expect([...known].filter((name) => !seen.has(name))).toEqual([]);
+  });
+});
+
+it('says that the link is overloaded exactly where a buffer overflows', () => {
+  for (const [size, bandwidth] of cross(range(50, 301, 25), range(25, 201, 25))) {
+    const steps = [set('size', size), set('bandwidth', bandwidth), 14];
+    const { session, runs: recorded } = play(system, DESIGNS.slice(2), steps);
+    expect(system.sliders.size?.describeLimit?.(session.settings.values).isCrossed).toBe(
+      recorded.flatMap(listFinalOutcomes).some(({ status }) => status === 'error'),
+    );
+  }
+});

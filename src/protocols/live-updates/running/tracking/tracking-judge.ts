@@ -1,0 +1,157 @@
+/** Judges each of the courier's reports: when Nora saw it, and how often the tracker sent it. */
+
+import { getMessageKey } from '#/engine/running/message-key';
+import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
+import type { EntryOf, Micros } from '#/engine/sim';
+import { second } from '#/engine/units';
+import { NOT_MODIFIED_BYTES } from '../../roles';
+import { MAX_DELAY_US } from '../../spec';
+import type { Update } from '../../types';
+import { explainReport, type Flight, PAGE_BYTES, type Report } from './explain-report';
+
+/** The bill is of this much time, in which most intervals of the sliders fit evenly. */
+export const BILLED_US = 12 * second;
+/** The longest wait is of this many of the latest reports, and of all that Nora lacks. */
+const WAIT_COUNT = 3;
+/** At least as many as a strip shows. */
+const KEPT_REPORTS = 18;
+const RUN_OF_NEWS = 3;
+
+/**
+ * `repeated`: three pages with it have arrived. `run-of-news`: see `endsRunOfNews`. `ignored`: a page with it came
+ * after a newer one.
+ */
+export type TrackingTag = Status | 'repeated' | 'run-of-news' | 'ignored';
+
+export interface Charge {
+  readonly atUs: Micros;
+  readonly bytes: number;
+  /** True for the first page with a report. */
+  readonly isNews: boolean;
+}
+
+export interface TrackingFacts {
+  /** The newest report at each node, or 0. */
+  readonly numbers: { readonly courier: number; readonly tracker: number; readonly phone: number };
+  readonly charges: readonly Charge[];
+  /** See `WAIT_COUNT`. `endUs` is null while Nora waits. */
+  readonly waits: readonly { readonly startUs: Micros; readonly endUs: Micros | null }[];
+}
+
+const getNumber = ({ body }: EntryOf<'sent'>) => (body as unknown as Update | null)?.sequenceNumber ?? 0;
+
+export function createTrackingJudge(
+  report: (outcome: Outcome<TrackingTag>) => void,
+): RunningJudge<TrackingFacts> {
+  const underWay = new Map<string, Flight>();
+  let reports: Report[] = [];
+  let latestPoll: Flight | undefined;
+  let newsCount = 0;
+  let sentNumber = 0;
+  let facts: TrackingFacts = { numbers: { courier: 0, tracker: 0, phone: 0 }, charges: [], waits: [] };
+
+  const findReport = (number: number) => reports.find((other) => other.number === number);
+
+  function setNumber(node: keyof TrackingFacts['numbers'], number: number): void {
+    const waits = reports
+      .filter(({ arrival }, index) => !arrival || index >= reports.length - WAIT_COUNT)
+      .map(({ invoked, arrival }) => ({ startUs: invoked.at, endUs: arrival?.atUs ?? null }));
+    facts = { ...facts, waits, numbers: { ...facts.numbers, [node]: number } };
+  }
+
+  /** Reports it again after each change, once Nora has it or it is overdue. */
+  function publish(item: Report | undefined): void {
+    if (!item || !(item.arrival || item.isOverdue)) return;
+    const { op: id, at: startUs } = item.invoked;
+    const status = item.isOverdue ? 'unknown' : 'right';
+    const tags: TrackingTag[] = [status];
+    if (item.pages.filter(({ end }) => end?.type === 'delivered').length >= 3) tags.push('repeated');
+    if (item.endsRunOfNews) tags.push('run-of-news');
+    if (item.ignored) tags.push('ignored');
+    const endUs = Math.min(item.arrival?.atUs ?? Infinity, startUs + MAX_DELAY_US);
+    report({
+      id,
+      node: 'courier',
+      startUs,
+      endUs,
+      status,
+      listTags: () => tags,
+      explain: explainReport(item),
+    });
+  }
+
+  function onSent(sent: EntryOf<'sent'>): void {
+    const flight = { sent, poll: sent.kind === 'answer' ? latestPoll : undefined };
+    const item = findReport(getNumber(sent));
+    underWay.set(getMessageKey(sent), flight);
+    if (item && sent.kind === 'report') item.toTracker = flight;
+    if (sent.from !== 'tracker') return;
+    const isNews = getNumber(sent) > sentNumber;
+    const charge = { atUs: sent.at, bytes: sent.body === null ? NOT_MODIFIED_BYTES : PAGE_BYTES, isNews };
+    facts = {
+      ...facts,
+      charges: [...facts.charges.filter(({ atUs }) => atUs > sent.at - BILLED_US), charge],
+    };
+    sentNumber = Math.max(sentNumber, getNumber(sent));
+    newsCount = isNews ? newsCount + 1 : 0;
+    item?.pages.push(flight);
+    if (item && newsCount >= RUN_OF_NEWS) item.endsRunOfNews = true;
+    publish(item);
+  }
+
+  function onPage(page: Flight, atUs: Micros): void {
+    const number = getNumber(page.sent);
+    const item = findReport(number);
+    const shownNumber = facts.numbers.phone;
+    if (item && number < shownNumber) item.ignored = { page, shownNumber, atUs };
+    for (const other of reports) {
+      if (other.arrival || other.number > number) continue;
+      other.arrival = { page, number, atUs };
+      if (other !== item) publish(other);
+    }
+    setNumber('phone', Math.max(number, shownNumber));
+  }
+
+  function onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {
+    const flight = underWay.get(getMessageKey(end)) as Flight;
+    underWay.delete(getMessageKey(end));
+    flight.end = end;
+    const stored = findReport(facts.numbers.tracker);
+    if (end.kind === 'question') {
+      latestPoll = flight;
+      if (end.type === 'dropped' && stored?.pages.length === 0) stored.failedPoll ??= flight;
+      return;
+    }
+    if (end.type === 'delivered' && end.to === 'phone') onPage(flight, end.at);
+    else if (end.type === 'delivered') setNumber('tracker', getNumber(flight.sent));
+    publish(findReport(getNumber(flight.sent)));
+  }
+
+  function onReported(invoked: EntryOf<'invoked'>): void {
+    const number = facts.numbers.courier + 1;
+    const item = { invoked, number, pages: [], isOverdue: false, endsRunOfNews: false };
+    // An old report stays if it is, or can become, the first that Nora lacks.
+    const { phone, tracker } = facts.numbers;
+    const isKept = (other: Report) =>
+      other.number > number - KEPT_REPORTS || [phone, tracker].includes(other.number - 1);
+    reports = [...reports.filter(isKept), item];
+    setNumber('courier', number);
+  }
+
+  function onDeadline(op: string): void {
+    const item = reports.find(({ invoked, arrival }) => invoked.op === op && !arrival);
+    if (!item) return;
+    item.isOverdue = true;
+    publish(item);
+  }
+
+  return {
+    onEntry(entry) {
+      if (entry.type === 'sent') onSent(entry);
+      else if (entry.type === 'delivered' || entry.type === 'dropped') onMessageEnd(entry);
+      else if (entry.type === 'invoked') onReported(entry);
+      else if (entry.type === 'timer fired' && entry.node === 'courier') onDeadline(entry.name);
+    },
+    getFacts: () => facts,
+  };
+}
