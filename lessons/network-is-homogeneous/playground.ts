@@ -1,0 +1,64 @@
+import { definePlayground } from '#/course/author';
+import { MARGIN_US, twoNetworks } from '#/protocols/orders/running/homogeneous/two-networks';
+
+export default definePlayground({
+  system: twoNetworks,
+  rows: [
+    {
+      id: 'fixed',
+      label: 'Fixed',
+      rule: 'Both apps wait 500 ms, whatever their link.',
+      params: {},
+    },
+    {
+      id: 'adaptive',
+      label: 'Adaptive',
+      rule: 'Each app measures its link, and waits for average + 4 × deviation.',
+      params: { timeoutMode: 'adaptive' },
+    },
+    {
+      id: 'margin',
+      label: 'With margin',
+      rule: 'Each app waits for average + 4 × deviation + 400 ms.',
+      params: { timeoutMode: 'adaptive', timeoutMarginUs: MARGIN_US },
+    },
+  ],
+  sliders: ['delay', 'pause'],
+  meters: [
+    { type: 'wrong', label: 'falsely failed' },
+    { type: 'gauge', gauge: 'officeTimeout', label: 'office timeout' },
+  ],
+  goals: [
+    {
+      id: 'quicker-but-longer',
+      text: 'Make the ferry’s adaptive timeout jump up, but not with a slow answer.',
+      hint: 'The deviation counts any distance from the average. Make the ferry’s link much faster.',
+      conclusion: 'A quick answer is a deviation too, and can raise the timeout.',
+      needs: [{ row: 'adaptive', tag: 'raised-by-quick-answer', node: 'ferry' }],
+      solution: [{ type: 'set', slider: 'delay', value: 40 }],
+    },
+    {
+      id: 'slower-than-fixed',
+      text: 'Make the office notice a crash later with “Adaptive” than with “Fixed”.',
+      hint: 'Let Sam pause for 450 ms. After two or three orders, crash him.',
+      conclusion: 'Pauses raised the timeout, and only answers can lower it.',
+      needs: [{ row: 'adaptive', tag: 'slow-to-notice', node: 'office' }],
+      solution: [{ type: 'set', slider: 'pause', value: 450 }, 3, { type: 'crash', node: 'kitchen' }],
+    },
+    {
+      id: 'keep-up',
+      text: 'Slow the ferry’s answers to 1 s, with no false alarm in “With margin”.',
+      hint: 'Raise the delay in steps, with a few orders after each. After a false alarm, go back to 200 ms first.',
+      conclusion: 'The timeout kept up. The price: noticing a crash takes over 1 s.',
+      needs: [
+        { row: 'margin', tag: 'kept-up', node: 'ferry' },
+        { row: 'fixed', tag: 'wrong', isSameRequest: true },
+      ],
+      solution: [
+        { type: 'set', slider: 'delay', value: 360 },
+        3,
+        { type: 'set', slider: 'delay', value: 520 },
+      ],
+    },
+  ],
+});

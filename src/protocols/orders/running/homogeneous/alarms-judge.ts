@@ -1,0 +1,164 @@
+/** Judges each order: confirmed in time, a true alarm, or a false one. */
+
+import { getMessageKey } from '#/engine/running/message-key';
+import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
+import type { Entry, EntryOf, Micros } from '#/engine/sim';
+import { ms, second } from '#/engine/units';
+import { getTimeoutTimerName } from '../../app';
+import type { OrderId } from '../../types';
+import { explainOrder, type Flight, getRoundTripUs, type Order } from './explain-order';
+import { APPS } from './roles';
+
+export const FIXED_TIMEOUT_US = 500 * ms;
+/** The ferry's round trip at the start. */
+export const USUAL_ROUND_TRIP_US = 400 * ms;
+/** A timeout has become much longer if it has grown by this much. */
+const RISE_US = 100 * ms;
+
+/**
+ * `raised-by-quick-answer`: in time, with a `quickAnswer`. `slow-to-notice`: Sam had crashed, and the timeout was
+ * longer than the fixed one. `kept-up`: an answer of 1 s or more was in time, and the app has had no false alarm since
+ * it last got a usual answer in time.
+ */
+export type AlarmTag = Status | 'raised-by-quick-answer' | 'slow-to-notice' | 'kept-up';
+
+export interface AppFacts {
+  /** Of its latest order. */
+  readonly timeoutUs: Micros;
+  /** What it last told its customer: how long the answer took, or that the order failed. */
+  readonly result: Micros | 'failed' | null;
+}
+
+export interface AlarmFacts {
+  readonly apps: Readonly<Record<string, AppFacts>>;
+}
+
+interface AppRecord {
+  orderCount: number;
+  /** The smoothed round-trip time of RFC 6298. */
+  meanUs: number | null;
+  /** Since its latest order. */
+  answers: { readonly tookUs: Micros; readonly isQuick: boolean }[];
+  hasAlarmed: boolean;
+}
+
+const getOrderKey = (app: string | null, timerName: string) => `${app} ${timerName}`;
+
+export function createAlarmsJudge(report: (outcome: Outcome<AlarmTag>) => void): RunningJudge<AlarmFacts> {
+  /** Those without an outcome, by their app and timer. */
+  const orders = new Map<string, Order>();
+  const underWay = new Map<string, Flight>();
+  const records = new Map<string, AppRecord>(
+    APPS.map((app) => [app, { orderCount: 0, meanUs: null, answers: [], hasAlarmed: false }]),
+  );
+  let facts: AlarmFacts = {
+    apps: Object.fromEntries(APPS.map((app) => [app, { timeoutUs: 0, result: null }])),
+  };
+
+  const getRecord = (app: string | null) => records.get(app ?? '') as AppRecord;
+
+  function updateApp(app: string, change: Partial<AppFacts>): void {
+    facts = { apps: { ...facts.apps, [app]: { ...(facts.apps[app] as AppFacts), ...change } } };
+  }
+
+  function listTags(order: Order): [Status, ...AlarmTag[]] {
+    const { request, answer, crashUs, timeoutUs, hasTimedOut, quickAnswer } = order;
+    if (!answer) {
+      const isDown =
+        crashUs !== undefined || (request?.end?.type === 'dropped' && request.end.reason === 'receiver down');
+      return isDown && timeoutUs > FIXED_TIMEOUT_US ? ['error', 'slow-to-notice'] : ['error'];
+    }
+    if (hasTimedOut) return ['wrong'];
+    const tags: [Status, ...AlarmTag[]] = quickAnswer ? ['right', 'raised-by-quick-answer'] : ['right'];
+    if (Number(getRoundTripUs(order)) >= second && !getRecord(order.app).hasAlarmed) tags.push('kept-up');
+    return tags;
+  }
+
+  /** An order ends once its app has stopped waiting, and nothing more can happen to its messages. */
+  function endOrders(atUs: Micros): void {
+    for (const [key, order] of orders) {
+      const { invoked, app, request, answer, crashUs, hasTimedOut } = order;
+      const roundTripUs = getRoundTripUs(order);
+      const hasFailed = crashUs !== undefined || (answer ?? request)?.end?.type === 'dropped';
+      if (roundTripUs === null && !(hasFailed && hasTimedOut)) continue;
+      orders.delete(key);
+      const tags = listTags(order);
+      const [status] = tags;
+      if (status === 'wrong') getRecord(app).hasAlarmed = true;
+      else if (status === 'right') {
+        if (Number(roundTripUs) <= USUAL_ROUND_TRIP_US) getRecord(app).hasAlarmed = false;
+        updateApp(app, { result: roundTripUs });
+      }
+      const explain = () => explainOrder(order);
+      report({
+        id: invoked.op,
+        node: app,
+        startUs: invoked.at,
+        endUs: atUs,
+        status,
+        listTags: () => tags,
+        explain,
+      });
+    }
+  }
+
+  function findOrder({ body }: EntryOf<'sent'>): Order {
+    const { from, orderNumber } = body as OrderId;
+    return orders.get(getOrderKey(from, getTimeoutTimerName(orderNumber))) as Order;
+  }
+
+  function onSent(sent: EntryOf<'sent'>): void {
+    const order = findOrder(sent);
+    const flight = { sent };
+    underWay.set(getMessageKey(sent), flight);
+    if (sent.kind !== 'order') {
+      order.answer = flight;
+      return;
+    }
+    order.request = flight;
+    const answers = getRecord(order.app).answers.splice(0);
+    const previousTimeoutUs = Number(facts.apps[order.app]?.timeoutUs);
+    const last = answers.at(-1);
+    if (last && answers.every(({ isQuick }) => isQuick) && order.timeoutUs >= previousTimeoutUs + RISE_US)
+      order.quickAnswer = { tookUs: last.tookUs, previousTimeoutUs };
+    updateApp(order.app, { timeoutUs: order.timeoutUs });
+  }
+
+  function onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {
+    const flight = underWay.get(getMessageKey(end)) as Flight;
+    underWay.delete(getMessageKey(end));
+    flight.end = end;
+    const tookUs = getRoundTripUs(findOrder(flight.sent));
+    if (tookUs !== null) {
+      const record = getRecord(end.to);
+      const meanUs = record.meanUs ?? tookUs;
+      record.answers.push({ tookUs, isQuick: tookUs < meanUs });
+      record.meanUs = (7 * meanUs + tookUs) / 8;
+    }
+    endOrders(end.at);
+  }
+
+  function onEntry(entry: Entry): void {
+    if (entry.type === 'sent') onSent(entry);
+    else if (entry.type === 'delivered' || entry.type === 'dropped') onMessageEnd(entry);
+    else if (entry.type === 'invoked') {
+      const key = getOrderKey(entry.node, getTimeoutTimerName(++getRecord(entry.node).orderCount));
+      orders.set(key, { invoked: entry, app: entry.node ?? '', timeoutUs: 0, hasTimedOut: false });
+    } else if (entry.type === 'crashed') {
+      for (const order of orders.values())
+        if (order.request?.end?.type === 'delivered' && !order.answer) order.crashUs ??= entry.at;
+      endOrders(entry.at);
+    } else if (entry.type === 'timer set' || entry.type === 'timer fired') {
+      const order = orders.get(getOrderKey(entry.node, entry.name));
+      if (!order) return;
+      if (entry.type === 'timer set') order.timeoutUs = entry.delayUs;
+      else {
+        order.hasTimedOut = true;
+        updateApp(order.app, { result: 'failed' });
+        endOrders(entry.at);
+      }
+    }
+  }
+
+  return { onEntry, getFacts: () => facts };
+}

@@ -1,0 +1,204 @@
+import { cross, range } from 'd3-array';
+import { describe, expect, it } from 'vitest';
+import { createSnapshot } from '#/engine/results/snapshot';
+import { createEndlessSimulation } from '#/engine/running/endless-run';
+import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
+import type { Change } from '#/engine/running/session';
+import { type Claim, checkClaims, traceMessages } from '#/engine/running/trace-oracle.fixture';
+import type { Entry, HistoryEvent, Params } from '#/engine/sim';
+import { findTimeout } from '../../order-outcomes';
+import { alarmsSpec, measureAlarms } from '../../spec';
+import type { OrderId } from '../../types';
+import type { AlarmFacts } from './alarms-judge';
+import { MARGIN_US, twoNetworks as system } from './two-networks';
+
+const DESIGNS: readonly { params: Params }[] = [
+  { params: {} },
+  { params: { timeoutMode: 'adaptive' } },
+  { params: { timeoutMode: 'adaptive', timeoutMarginUs: MARGIN_US } },
+];
+const FATES: Readonly<Record<string, string>> = {
+  'got lost': 'lost',
+  'hit the cut link': 'cut',
+  'found Sam down': 'receiver down',
+};
+
+/** A number waits for that many gaps. */
+function play(...steps: (Change | number)[]) {
+  const recording = recordSession(system, DESIGNS);
+  for (const step of steps)
+    if (typeof step === 'number') recording.wait(Math.round(step * system.gapUs));
+    else recording.session.apply(step);
+  return recording;
+}
+
+const set = (slider: string, value: number): Change => ({ type: 'set', slider, value });
+
+const runs = [
+  ...range(20).map((seed) => playRandomly(system, DESIGNS, seed)),
+  // Random play seldom begins with settled timeouts, slows a link in steps, or crashes during a pause.
+  play(18, set('delay', 360), 3, set('delay', 520), 3, { type: 'repair' }, 12),
+  play(18, set('delay', 40), 3, set('pause', 450), 2.2, { type: 'crash', node: 'kitchen' }, 12),
+].flatMap(({ runs: recorded }) =>
+  recorded.map((run, row) => ({ ...run, params: DESIGNS[row]?.params ?? {} })),
+);
+
+const toMs = (us: number | undefined) => Math.round(Number(us) / 1000);
+
+/** Rebuilds an app's orders from the trace. */
+function readOrders(trace: readonly Entry[], app: string) {
+  const messages = traceMessages(trace).filter(({ sent }) => (sent.body as OrderId).from === app);
+  const own = trace.filter(({ node }) => node === app);
+  const orders = messages
+    .filter(({ sent }) => sent.kind === 'order')
+    .map((request, index) => {
+      const name = `wait for order ${index + 1}`;
+      const answer = messages.find(
+        ({ sent }) => sent.kind === 'confirmation' && (sent.body as OrderId).orderNumber === index + 1,
+      );
+      const timer = own.findLast((entry) => entry.type === 'timer set' && entry.name === name);
+      return {
+        request,
+        answer,
+        timeoutUs: timer?.type === 'timer set' ? timer.delayUs : Number.NaN,
+        alarm: own.find((entry) => entry.type === 'timer fired' && entry.name === name),
+        tookUs: answer?.fate === 'delivered' ? Number(answer.end?.at) - request.sent.at : undefined,
+      };
+    });
+  const getEndId = ({ answer, alarm }: (typeof orders)[number]) =>
+    Math.max(Number(answer?.end?.id), alarm?.id ?? 0);
+  const baked = orders.filter(({ answer }) => answer?.end).sort((a, b) => getEndId(a) - getEndId(b));
+  let meanUs: number | undefined;
+  const samples = baked.flatMap(({ tookUs, answer }) => {
+    if (tookUs === undefined) return [];
+    const isQuick = tookUs < (meanUs ?? tookUs);
+    meanUs = (7 * (meanUs ?? tookUs) + tookUs) / 8;
+    return { id: Number(answer?.end?.id), tookUs, isQuick };
+  });
+
+  function readOrder(number: number) {
+    const order = orders[number - 1] ?? expect.unreachable();
+    const { request, answer, timeoutUs, alarm, tookUs } = order;
+    const previous = orders[number - 2];
+    const recent = samples.filter(({ id }) => id > Number(previous?.request.sent.id) && id < request.sent.id);
+    const isRaised =
+      recent.length > 0 &&
+      recent.every(({ isQuick }) => isQuick) &&
+      timeoutUs >= Number(previous?.timeoutUs) + 100_000;
+    const hasCrashed = request.fate === 'delivered' && !answer;
+    const claims: Claim[] = [
+      [
+        /The (office|ferry) gave up after (\d+) ms/,
+        (name, wait) =>
+          expect([name, Number(wait)]).toEqual([app, toMs(Number(alarm?.at) - request.sent.at)]),
+      ],
+      [/but Sam baked the pizza/, () => expect(answer).toBeDefined()],
+      [/so no pizza was baked/, () => expect(answer).toBeUndefined()],
+      [
+        /The order (got lost|hit the cut link|found Sam down)/,
+        (fate) => expect(request.fate).toBe(FATES[fate]),
+      ],
+      [/His “OK” (got lost|hit the cut link)/, (fate) => expect(answer?.fate).toBe(FATES[fate])],
+      [
+        /Sam crashed during his pause/,
+        () => {
+          const crash = trace.find(({ type, id }) => type === 'crashed' && id > Number(request.end?.id));
+          expect([hasCrashed, Number(crash?.at) - Number(request.end?.at) <= 450_000]).toEqual([true, true]);
+        },
+      ],
+      [/(?:His|Sam’s) “OK” took (\d+) ms/, (took) => expect(Number(took)).toBe(toMs(tookUs))],
+      [
+        /with a pause of (\d+) ms/,
+        (pause) => expect(Number(pause)).toBe(toMs(Number(answer?.sent.at) - Number(request.end?.at))),
+      ],
+      [
+        /The (office|ferry)’s timeout was (\d+) ms/,
+        (name, timeout) => expect([name, Number(timeout)]).toEqual([app, toMs(timeoutUs)]),
+      ],
+      [
+        /An answer of only (\d+) ms had just raised it from (\d+) ms/,
+        (took, from) =>
+          expect([isRaised, Number(took), Number(from)]).toEqual([
+            true,
+            toMs(recent.at(-1)?.tookUs),
+            toMs(previous?.timeoutUs),
+          ]),
+      ],
+    ];
+    const lastChange = baked
+      .slice(0, baked.indexOf(order))
+      .findLast((other) => other.alarm || Number(other.tookUs) <= 400_000);
+    const tags = {
+      right: !alarm,
+      wrong: alarm && answer,
+      error: alarm && !answer,
+      'raised-by-quick-answer': !alarm && isRaised,
+      'slow-to-notice': (hasCrashed || request.fate === 'receiver down') && timeoutUs > 500_000,
+      'kept-up': !alarm && Number(tookUs) >= 1_000_000 && !lastChange?.alarm,
+    };
+    return { claims, tags };
+  }
+
+  const getTimeoutMs = (event: number) =>
+    toMs(orders.findLast(({ request }) => request.sent.event <= event)?.timeoutUs);
+  return { readOrder, getTimeoutMs };
+}
+
+describe('the judge of two networks', () => {
+  it('finds exactly the false and the true alarms that the spec finds in the whole history', () => {
+    for (const run of runs) {
+      const history: HistoryEvent[] = [];
+      const simulation = createEndlessSimulation(system, run.params, { trace: null, history });
+      for (const entry of run.trace) {
+        if (entry.type !== 'command') continue;
+        while (simulation.index < entry.event - 1) simulation.next();
+        simulation.apply(entry.command, entry.at);
+      }
+      while (simulation.index < Number(run.trace.at(-1)?.event)) simulation.next();
+      const state = { view: simulation.view(), history, metrics: null };
+      const { falseAlarms, histories } = measureAlarms(
+        createSnapshot(system.scenario, system.module, alarmsSpec, state, false),
+      );
+      const listIds = (status: string) =>
+        listFinalOutcomes(run)
+          .flatMap((outcome) => (outcome.status === status ? outcome.id : []))
+          .sort();
+      const getIds = (some: typeof histories) =>
+        some.map(({ from, orderNumber }) => `${from}/${orderNumber}`).sort();
+      expect(listIds('wrong')).toEqual(getIds(falseAlarms));
+      expect(listIds('error')).toEqual(
+        getIds(histories.filter((order) => findTimeout(order) && !falseAlarms.includes(order))),
+      );
+      expect(listIds('right')).toEqual(getIds(histories.filter(({ status }) => status === 'confirmed')));
+    }
+  });
+
+  it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
+    const seen = new Set<string>();
+    const known = new Set<string>();
+    for (const [run, app] of cross(runs, ['office', 'ferry'])) {
+      const { readOrder, getTimeoutMs } = readOrders(run.trace, app);
+      for (const outcome of listFinalOutcomes(run).filter(({ node }) => node === app)) {
+        const { claims, tags } = readOrder(Number(outcome.id.split('/')[1]));
+        expect(outcome.listTags()).toEqual(Object.entries(tags).flatMap(([tag, is]) => (is ? tag : [])));
+        checkClaims(outcome.explain().text, claims, seen);
+        const { view, facts } = outcome.moment;
+        const { apps } = facts as AlarmFacts;
+        const gauge = system.gauges.officeTimeout?.read({ apps }, view.at).value;
+        expect(app === 'office' ? gauge : toMs(apps[app]?.timeoutUs)).toBe(getTimeoutMs(view.index));
+        for (const tag of outcome.listTags()) seen.add(tag);
+        for (const name of [...Object.keys(tags), ...claims.map(([{ source }]) => source)]) known.add(name);
+      }
+    }
+    expect([...known].filter((name) => !seen.has(name))).toEqual([]);
+  });
+});
+
+it('says that the fixed timeout is crossed exactly where it raises a false alarm', () => {
+  for (const [delay, pause] of cross(range(40, 601, 80), range(0, 451, 150))) {
+    const { session } = play(set('delay', delay), set('pause', pause), 3);
+    expect(system.sliders.delay?.describeLimit?.(session.settings.values).isCrossed).toBe(
+      Number(session.runs[0]?.wrongCount) > 0,
+    );
+  }
+});
