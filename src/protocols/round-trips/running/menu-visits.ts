@@ -99,7 +99,7 @@ export const menuVisits: RunningSystem<VisitFacts, VisitTag> = {
     },
     loss: createLossSlider([LINK]),
   },
-  crashable: { server: [34, -34] },
+  crashable: { server: [34, 36] },
   cuttable: [LINK],
   createJudge: createVisitsJudge,
 };
