@@ -37,7 +37,7 @@ export default definePlayground({
       needs: [{ row: 'conditional', tag: 'run-of-news' }],
       solution: [
         { type: 'set', slider: 'reports', value: 2 },
-        { type: 'set', slider: 'poll', value: 2 },
+        { type: 'set', slider: 'poll', value: 3 },
       ],
     },
     {

@@ -9,7 +9,7 @@ import { MAX_DELAY_US } from '../../spec';
 import type { Update } from '../../types';
 import { explainReport, type Flight, PAGE_BYTES, type Report } from './explain-report';
 
-/** The bill is of this much time, in which most intervals of the sliders fit evenly. */
+/** The bill is of this much time, in which the courier’s intervals fit evenly. */
 export const BILLED_US = 12 * second;
 /** The longest wait is of this many of the latest reports, and of all that Nora lacks. */
 const WAIT_COUNT = 3;

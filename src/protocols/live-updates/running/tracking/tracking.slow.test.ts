@@ -172,7 +172,7 @@ describe('the judge of the courier’s reports', () => {
 });
 
 it('states a limit that no polled report exceeds', () => {
-  for (const [poll, delay] of cross(range(1, 7), range(400, 2001, 800))) {
+  for (const [poll, delay] of cross(range(1, 8, 2), range(400, 2001, 800))) {
     const { session, runs: recorded } = play(system, DESIGNS.slice(0, 1), [
       set('poll', poll),
       set('delay', delay),

@@ -20,8 +20,10 @@ const PHONE_LINK = ['tracker', 'phone'] as const;
 const GAP_SECONDS = 2;
 /** The usual delay of both links. */
 const DELAY_MS = 400;
+/** With the usual delay, a push then arrives just before the next poll leaves. */
+const REPORT_OFFSET_US = 100 * ms;
 /** Long enough for the next report to overtake a page. */
-const HOLD_US = 7 * second;
+const HOLD_US = 8 * second;
 
 /** Sets a timer for each report's deadline, named after its operation. Only the judge acts on it. */
 const courier: typeof source = {
@@ -54,7 +56,7 @@ function holdPage(entry: Entry): Command[] {
 function describeWait({ poll = 0, delay = 0 }: SliderValues) {
   const longestUs = poll * second + (DELAY_MS + delay) * ms;
   return {
-    text: `Polled news takes up to ${formatDuration(longestUs)}. Over ${formatDuration(MAX_DELAY_US)} is late.`,
+    text: `Normally, polled news takes up to ${formatDuration(longestUs)}. Over ${formatDuration(MAX_DELAY_US)} is late.`,
     isCrossed: longestUs > MAX_DELAY_US,
   };
 }
@@ -71,8 +73,6 @@ function readWait({ waits }: TrackingFacts, nowUs: Micros): Reading {
   return { value, text: `${value} s`, tone: waitUs > MAX_DELAY_US ? 'waiting' : 'plain' };
 }
 
-const formatInterval = (seconds: number) => `${seconds} s`;
-
 export const tracking: RunningSystem<TrackingFacts, TrackingTag> = {
   module,
   scenario: { ...(billScenario as Scenario), playbackUsPerSecond: 1500 * ms, workload: [], knobs: [] },
@@ -84,22 +84,23 @@ export const tracking: RunningSystem<TrackingFacts, TrackingTag> = {
   statusNames: { right: 'news within 5 s', unknown: 'late' },
   gapUs: GAP_SECONDS * second,
   recentCount: 3,
-  // With the usual delay, a push then arrives just before the next poll leaves.
-  getRequests: (index, { reports = GAP_SECONDS }) =>
+  // Every second report is a second later, so that polls can't always come just after the news.
+  getRequests: (index, { reports = GAP_SECONDS }, count) =>
     (index * GAP_SECONDS) % reports === 0
-      ? [{ node: 'courier', op: { f: 'report' }, afterUs: 100 * ms }]
+      ? [{ node: 'courier', op: { f: 'report' }, afterUs: REPORT_OFFSET_US + (count % 2) * second }]
       : [],
-  actions: { hold: { label: 'Delay the next page by 7 s', requests: [], react: holdPage } },
+  actions: { hold: { label: 'Delay the next page by 8 s', requests: [], react: holdPage } },
   gauges: { bill: { read: readBill }, wait: { read: readWait } },
   sliders: {
+    // No rare poll keeps step with the reports, which would hide how late it can be.
     poll: {
       label: 'Poll every',
       min: 1,
-      max: 6,
-      step: 1,
+      max: 7,
+      step: 2,
       defaultValue: 1,
       isSetting: true,
-      format: formatInterval,
+      format: (seconds) => `${seconds} s`,
       getCommands: (seconds) => [{ verb: 'set', param: 'pollIntervalUs', value: seconds * second }],
       describeLimit: describeWait,
     },
@@ -110,7 +111,7 @@ export const tracking: RunningSystem<TrackingFacts, TrackingTag> = {
       step: GAP_SECONDS,
       defaultValue: 6,
       isSetting: true,
-      format: formatInterval,
+      format: (seconds) => `about ${seconds} s`,
       getCommands: () => [],
     },
     delay: {
@@ -124,7 +125,7 @@ export const tracking: RunningSystem<TrackingFacts, TrackingTag> = {
     },
     loss: createLossSlider([PHONE_LINK]),
   },
-  crashable: { tracker: [34, -34] },
+  crashable: { tracker: [30, 36] },
   cuttable: [PHONE_LINK],
   createJudge: (_, report) => createTrackingJudge(report),
 };
