@@ -34,8 +34,8 @@ export default definePlayground({
   goals: [
     {
       id: 'correct-but-useless',
-      text: 'Make five orders in a row fail, without any of them breaking a property.',
-      hint: 'Both properties are about customers who have paid. Crash Payments.',
+      text: 'Make five customers in a row see an error, without breaking a property for them.',
+      hint: '“Never charged twice” and “every paid order ships” are both about charges. Crash Payments.',
       conclusion: 'An order without a charge breaks neither property. So keep your error alerts too.',
       needs: [{ row: 'check', tag: 'no-sales' }],
       solution: [{ type: 'crash', node: 'payments' }],

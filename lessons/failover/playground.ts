@@ -17,13 +17,13 @@ export default definePlayground({
     },
     {
       id: 'once',
-      label: 'Wait once',
+      label: 'Wait for one',
       rule: '“Saved” waits for one replica. One replica’s answer is enough for a failover.',
       params: { replicasToWaitFor: 1 },
     },
     {
       id: 'twice',
-      label: 'Wait twice',
+      label: 'Ask both',
       rule: '“Saved” waits for one replica, and a failover waits for both replicas’ answers.',
       params: { replicasToWaitFor: 1, needsAllReplicas: true },
     },
@@ -45,7 +45,7 @@ export default definePlayground({
     },
     {
       id: 'healthy-but-stalled',
-      text: 'Make “Wait once” reject an order, while all databases run and the primary answers.',
+      text: 'Make “Wait for one” reject an order, while all databases run and the primary answers.',
       hint: 'Cut A’s links to B and C, and wait until five orders have piled up.',
       conclusion: 'The primary answers, so the shop keeps it. But it can’t confirm an order alone.',
       needs: [{ row: 'once', tag: 'stalled' }],
@@ -53,9 +53,9 @@ export default definePlayground({
     },
     {
       id: 'five-in-one-failover',
-      text: 'Make “Wait once” lose five orders in one failover, while “Wait twice” keeps them.',
+      text: 'Make “Wait for one” lose five orders in one failover, while “Ask both” keeps them.',
       hint: 'Cut the link A–C, and let C miss six orders. Then cut the link between the shop and B, and crash A.',
-      conclusion: '“Wait twice” kept the orders, but can’t sell until a second database answers.',
+      conclusion: '“Ask both” kept the orders, but can’t sell until a second database answers.',
       needs: [
         { row: 'twice', tag: 'protected' },
         { row: 'once', tag: 'mass-loss', isSameRequest: true },

@@ -25,7 +25,7 @@ export default definePlayground({
     {
       id: 'key',
       label: 'Key + retry',
-      rule: 'The retry has a key. If it fails too, the shop keeps asking in the background.',
+      rule: 'Each charge has a key. If the retry fails too, the shop keeps asking in the background.',
       params: { timeouts: true, deduplicates: true },
     },
   ],

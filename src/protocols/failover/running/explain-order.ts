@@ -117,7 +117,7 @@ function describeOrder(order: TrackedOrder, verdict: Verdict): string {
       const { takeover, holder, lostCount } = verdict;
       const { to } = takeover.sent;
       return [
-        `${to} took over without ${name}’s saved order, whose copy ${describeCopy(order.copies[to])}.`,
+        `${to} took over without ${name}’s saved order, whose copy to ${to} ${describeCopy(order.copies[to])}.`,
         ...(holder ? [`${holder} had the order, but didn’t answer the shop.`] : []),
         ...(lostCount > 1 ? [`This failover lost ${lostCount} orders.`] : []),
       ].join(' ');

@@ -216,7 +216,7 @@ function readOutcome(run: ReturnType<typeof readRun>, outcome: KeptOutcome, row:
     ...['had not been sent', 'was still on its way', 'got lost', 'hit the cut link', 'found . down'].map(
       (fate) =>
         claim(
-          `DB took over without NAME’s saved order, whose copy (${fate})`,
+          `DB took over without NAME’s saved order, whose copy to \\1 (${fate})`,
           (node, text) => loss?.node === node && describeCopy(node) === text,
         ),
     ),

@@ -5,7 +5,7 @@ import type { EntryOf, Micros } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { describeDrop, type Flight } from '../explain-order';
 import type { ParcelParams } from '../roles';
-import { LIMITS, type StoreMessages } from './roles';
+import { BACKGROUND_TIMEOUT_US, LIMITS, type StoreMessages } from './roles';
 
 /** `dashboard`: the team watches the errors. With `metrics`, it also checks each order. */
 export type StoreParams = ParcelParams & { readonly dashboard: boolean };
@@ -47,7 +47,8 @@ function describeRejection(purchase: TrackedPurchase, params: StoreParams): stri
   const rejection = `The shop rejected #${purchase.number}.`;
   if (reason === 'charges')
     return `${LIMITS.charges} charges had no receipt yet, which is the limit. ${rejection}`;
-  if (reason === 'outbox') return `The outbox had reached its limit of ${LIMITS.outbox} orders. ${rejection}`;
+  // Orders that are already being paid still enter a full outbox.
+  if (reason === 'outbox') return `The outbox was full, with at least ${LIMITS.outbox} orders. ${rejection}`;
   const { stuck = 0, retrying = 0 } = purchase.workers ?? {};
   const busy = `All ${params.workers} workers were busy`;
   if (stuck > 0) return `${busy}, ${stuck} of them for ever. ${rejection}`;
@@ -86,7 +87,7 @@ function describeResult(purchase: TrackedPurchase, state: PurchaseState, params:
     case 'waiting':
       return ships.length > 0
         ? 'The shop has saved the order, and keeps trying.'
-        : 'The shop keeps asking, with the same key.';
+        : `The shop keeps asking, with the same key and a timeout of ${formatDuration(BACKGROUND_TIMEOUT_US)}.`;
     case 'lost':
       return `${stuck}The customer paid${chargedAt.length > 1 ? ' twice' : ''}, and gets no lamp.`;
     case 'doubled':
@@ -105,8 +106,12 @@ function describeAlerts(
   params: StoreParams,
 ): string | undefined {
   const hasError = getErrorReason(purchase) === 'timeout';
-  if (purchase.flaggedAt !== undefined)
-    return hasError ? 'The check flagged it.' : 'The check flagged it, though it caused no error.';
+  const { flaggedAt, chargedAt } = purchase;
+  if (flaggedAt !== undefined) {
+    const flag = `check flagged the order ${formatDuration(flaggedAt - (chargedAt[0] ?? 0))} after the payment.`;
+    return hasError ? `The ${flag}` : `The customer saw no error, but the ${flag}`;
+  }
+  if (hasError && state === 'shipped') return 'Before that, the customer saw an error.';
   if (hasError && (params.dashboard || state === 'waiting')) return 'The customer saw an error.';
   return params.dashboard && state === 'lost' ? 'The dashboard counted no error for it.' : undefined;
 }

@@ -58,6 +58,8 @@ export interface StoreFacts {
   readonly overdueCount: number;
 }
 
+type Details = { readonly tags: readonly StoreTag[] } & Pick<Outcome, 'explain'>;
+
 /** With each new order, the check flags those that were paid this long ago, and have no parcel. */
 const DEADLINE_US = 3 * second;
 const NO_SALES_STREAK = 5;
@@ -127,6 +129,8 @@ export function createStoreJudge(
 ): RunningJudge<StoreFacts> {
   const purchases = new Map<number, TrackedPurchase>();
   const flights = new Map<string, { readonly flight: Flight; readonly purchase: TrackedPurchase }>();
+  /** `wrong` is final, so a later flag changes a lost order's details instead of reporting it again. */
+  const lossDetails = new WeakMap<TrackedPurchase, Details>();
   /** The latest message that arrived, which a reply in the same event is for. */
   let delivered: Flight | undefined;
   let streak = 0;
@@ -146,11 +150,24 @@ export function createStoreJudge(
   const isUnchecked = ({ chargedAt, shippedAt, flaggedAt }: TrackedPurchase) =>
     params.metrics && chargedAt.length > 0 && shippedAt === undefined && flaggedAt === undefined;
 
+  const getDetails = (purchase: TrackedPurchase, state: PurchaseState): Details => ({
+    tags: listTags(purchase, state, streak),
+    explain: explainPurchase(purchase, state, params),
+  });
+
   function decide(purchase: TrackedPurchase, state: PurchaseState, nowUs: Micros): void {
     const { op: id, node, at: startUs } = purchase.invoked;
-    const tags = listTags(purchase, state, streak);
-    const explain = explainPurchase(purchase, state, params);
-    report({ id, node, startUs, endUs: nowUs, status: STATUSES[state], listTags: () => tags, explain });
+    const details = getDetails(purchase, state);
+    if (state === 'lost') lossDetails.set(purchase, details);
+    report({
+      id,
+      node,
+      startUs,
+      endUs: nowUs,
+      status: STATUSES[state],
+      listTags: () => details.tags,
+      explain: () => details.explain(),
+    });
   }
 
   function judge(purchase: TrackedPurchase, nowUs: Micros): void {
@@ -243,7 +260,9 @@ export function createStoreJudge(
         purchase.flaggedAt = invoked.at;
         flaggedCount++;
         counts.overdueCount++;
-        if (state) decide(purchase, state, invoked.at);
+        const details = lossDetails.get(purchase);
+        if (details) Object.assign(details, getDetails(purchase, 'lost'));
+        else if (state) decide(purchase, state, invoked.at);
       }
       if (state && state !== 'waiting' && !isHeld && !isUnchecked(purchase)) purchases.delete(number);
     }

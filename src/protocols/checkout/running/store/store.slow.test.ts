@@ -26,6 +26,7 @@ const RELEASES: readonly Design[] = [
   { params: KEYS },
 ];
 const CHECKS: readonly Design[] = [
+  { params: KEYS },
   { params: { ...KEYS, metrics: true } },
   { params: { ...KEYS, metrics: true, outbox: true } },
 ];
@@ -65,6 +66,7 @@ const runs = (
         params: designs[row]?.params ?? {},
         facts: session.runs[row]?.getMoment().facts as StoreFacts,
         openIds: session.runs[row]?.openRequests.map(({ id }) => id) ?? [],
+        wrongCount: session.runs[row]?.wrongCount,
         nowUs: session.nowUs,
       })),
   );
@@ -139,6 +141,7 @@ function createOracle({ trace, params }: Run) {
       save,
       error,
       hasTimer,
+      timeoutUs: timer?.type === 'timer set' ? timer.delayUs : undefined,
       hasWorker,
       isInOutbox,
       isTrying,
@@ -152,6 +155,7 @@ function createOracle({ trace, params }: Run) {
           : undefined,
       isStuck: hasWorker && !hasTimer && !isMoving && list('shipped').every(({ end }) => end),
       isLost: payments.length > 0 && !lamp && !isTrying && !isMoving,
+      flag,
       isFlagged: isPast(flag) && (lamp?.id ?? Infinity) > (flag?.id ?? 0),
     };
   }
@@ -187,7 +191,7 @@ function listClaims(order: OracleOrder, orders: readonly OracleOrder[], outcome:
       (n) => n === count((other) => other.hasTimer && !other.save),
     ),
     claim(
-      'The outbox had reached its limit of (\\d+) orders',
+      'The outbox was full, with at least (\\d+) orders',
       (n) => Number(n) <= Number(count(({ isInOutbox }) => isInOutbox)),
     ),
     claim('All (\\d) workers were busy', (n) => n === count(({ hasWorker }) => hasWorker)),
@@ -204,15 +208,22 @@ function listClaims(order: OracleOrder, orders: readonly OracleOrder[], outcome:
     claim('The customer paid, and gets no lamp', () => payments.length === 1 && order.isLost),
     claim('The customer paid twice, and gets no lamp', () => payments.length === 2 && order.isLost),
     claim('The shop has saved the order, and keeps trying', () => order.isInOutbox),
-    claim('The shop keeps asking, with the same key', () => order.hasTimer && !save),
+    claim(
+      'The shop keeps asking, with the same key and a timeout of 2 s',
+      () => order.hasTimer && !save && order.timeoutUs === 2_000_000,
+    ),
     claim('The retry had no key, so the customer paid twice', () => payments.length === 2),
     claim('Payments knew the repeat by its key', () => receipts.length > 1 && payments.length === 1),
     claim(
       'The customer paid once, and the lamp left after ([\\d.]+ m?s)',
       (wait) => payments.length === 1 && formatDuration((lamp?.at ?? 0) - order.startUs) === wait,
     ),
-    claim('The check flagged it', () => order.isFlagged),
-    claim('though it caused no error', () => !order.failure),
+    claim(
+      '(?:The|but the) check flagged the order ([\\d.]+ s) after the payment',
+      (wait) => order.isFlagged && formatDuration((order.flag?.at ?? 0) - (payments[0]?.at ?? 0)) === wait,
+    ),
+    claim('The customer saw no error', () => !order.failure),
+    claim('Before that, the customer saw an error', () => lamp && error && error.sent.id < lamp.id),
     claim('The dashboard counted no error for it', () => !order.failure),
     claim('The customer saw an error', () => error),
   ];
@@ -282,6 +293,13 @@ describe('the judge of the store', () => {
     }
   });
 
+  it('reports a wrong order once, even if the check flags it later', () => {
+    for (const run of runs) {
+      const wrong = listFinalOutcomes(run).filter(({ status }) => status === 'wrong');
+      expect(run.wrongCount).toBe(wrong.length);
+    }
+  });
+
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
     const seen = new Set<string>();
     const known = new Set([
@@ -295,9 +313,15 @@ describe('the judge of the store', () => {
     ]);
     for (const run of runs) {
       const readOrders = createOracle(run);
+      const finalOrders = readOrders(Infinity);
       for (const outcome of run.outcomes.keys()) {
         const orders = readOrders(outcome.moment.view.index);
-        const order = orders[toNumber(outcome.id) - 1] as OracleOrder;
+        const index = toNumber(outcome.id) - 1;
+        const decided = orders[index] as OracleOrder;
+        // A lost order's outcome also tells of a later flag.
+        const order = decided.isLost
+          ? { ...decided, isFlagged: Boolean(finalOrders[index]?.isFlagged) }
+          : decided;
         const tags = listTags(order, orders);
         expect([outcome.status, outcome.listTags()]).toEqual([tags[0], tags]);
         const count = (holds: (other: OracleOrder) => unknown) => orders.filter(holds).length;
