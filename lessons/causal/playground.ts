@@ -35,7 +35,10 @@ export default definePlayground({
       text: 'Make two phones in “Causal” show the same two messages in opposite orders.',
       hint: 'Raise the delay, until Ann writes before Cem’s message has reached her.',
       conclusion: 'They are concurrent: neither is a cause of the other, so both orders stay.',
-      needs: [{ row: 'causal', tag: 'swapped' }],
+      needs: [
+        { row: 'causal', tag: 'swapped' },
+        { row: 'causal', tag: 'right', isSameRequest: true },
+      ],
       solution: [{ type: 'set', slider: 'ann-cem', value: 1500 }],
     },
     {
@@ -50,7 +53,7 @@ export default definePlayground({
       id: 'both-others-fail',
       text: 'Make “On arrival” show a message too early, and “Sequencer” leave a writer without an answer.',
       hint: 'Cut Ann off from Bob, who is the sequencer. Cem still sees her messages.',
-      conclusion: 'In “Causal”, this writer didn’t wait. A reader waits for the cause instead.',
+      conclusion: 'In “Causal”, a writer never waits. A reader waits for a missing cause instead.',
       needs: [
         { row: 'causal', tag: 'held' },
         { row: 'arrival', tag: 'early', isSameRequest: true },

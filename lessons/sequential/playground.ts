@@ -27,6 +27,7 @@ export default definePlayground({
   meters: [
     { type: 'wrong', label: 'swapped' },
     { type: 'wait', label: 'Ann’s wait', clients: 'Ann' },
+    { type: 'answered', label: 'answered', clients: 'Ann' },
   ],
   goals: [
     {
@@ -40,7 +41,7 @@ export default definePlayground({
     {
       id: 'wait-for-another-buzz',
       text: 'In “Numbers + wait”, make Oslo hold back a buzz of Ann’s that was never lost itself.',
-      hint: 'Lose about 30 % of the messages, until the buzz before Ann’s goes missing.',
+      hint: 'Lose about 30 % of the messages, until an earlier buzz goes missing.',
       conclusion: 'One missing number holds up every later buzz, even your own.',
       needs: [{ row: 'wait', tag: 'held at home' }],
       solution: [{ type: 'set', slider: 'loss', value: 30 }],
@@ -49,7 +50,7 @@ export default definePlayground({
       id: 'three-questions-late',
       text: 'In “Numbers + wait”, let three later buzzes overtake Ann’s. Then get hers onto both screens.',
       hint: 'Cut the link until Oslo has four buzzes waiting. Then heal it.',
-      conclusion: 'Both screens keep one order. It isn’t real time, and Ann waited for it.',
+      conclusion: 'Both screens have one order, but not the order of buzzing. And Ann had to wait.',
       needs: [{ row: 'wait', tag: 'overtaken' }],
       solution: [{ type: 'cut', link: 'Oslo-Lisbon' }, 4, { type: 'heal', link: 'Oslo-Lisbon' }],
     },

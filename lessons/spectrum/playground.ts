@@ -51,7 +51,7 @@ export default definePlayground({
       id: 'missing-but-not-stale',
       text: 'Make Cem miss a message in “Linearizable”, while “Eventual” shows it.',
       hint: 'Keep Ann’s message away from the only copy: cut her link to Bob.',
-      conclusion: 'That is no anomaly: the chat hadn’t yet told the writer that it was saved.',
+      conclusion: 'That is no stale read: the writer hadn’t yet been told that the message was saved.',
       needs: [
         { row: 'linearizable', tag: 'unsaved' },
         { row: 'eventual', tag: 'right', isSameRequest: true },
@@ -62,7 +62,7 @@ export default definePlayground({
       id: 'collect-all-three',
       text: 'Collect all three anomalies in “Eventual”. Then compare how many the other chats have shown.',
       hint: 'Lose about 40 % of the messages, and watch the counts of anomalies.',
-      conclusion: 'Each stronger model forbids one more. The strongest two make users wait.',
+      conclusion: 'Each stronger model forbids one more anomaly. The strongest two make users wait.',
       needs: [{ row: 'eventual', tag: 'all three' }],
       solution: [{ type: 'set', slider: 'loss', value: 40 }],
     },

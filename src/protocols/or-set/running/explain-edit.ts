@@ -144,7 +144,7 @@ function explainReturn(edit: Edit, list: SentList): Explanation {
   const { other, their } = getNames(edit);
   const owner = list.sent.to === edit.phone ? their : `${other}’s`;
   return {
-    text: `${describeEdit(edit)}, and ${owner} phone erased the tombstone. Then a list from ${getOwnerName(list.sent.from as Phone)} came that still had that ${item}, so the ${item} looked new.`,
+    text: `${describeEdit(edit)}, and ${owner} phone erased the tombstone. Then an older list from ${getOwnerName(list.sent.from as Phone)} arrived late. It still had that ${item}, so the ${item} looked new.`,
     entries: listEntries(edit.first, list),
     marks: [markEdit(edit), markEnd(list, `${item} is back`, 'harm')],
   };

@@ -485,13 +485,25 @@ it('shows the same lists with and without compacted tombstones, of which it keep
 
 describe('a list that erases its tombstones', () => {
   const ERASE = { params: { ...COMBINE_AND_RESEND.params, keepsTombstones: false } };
+  /** Lets newer lists overtake one far more often than random sliders do. */
+  const reordering: typeof listWithTombstones = {
+    ...listWithTombstones,
+    actions: {
+      'delay-list': {
+        label: 'Delay a list',
+        requests: [],
+        react(entry) {
+          if (entry.type !== 'sent' || entry.kind !== 'list') return [];
+          const { from, to, kind, nth } = entry;
+          return [{ verb: 'delay', message: { from, to, kind, nth }, byUs: 2.5 * shoppingList.gapUs }];
+        },
+      },
+      ...listWithTombstones.actions,
+    },
+  };
   const erasing = range(30).map((seed) => {
-    const { session, runs, waitGaps } = recordSession(listWithTombstones, [
-      ERASE,
-      COMBINE_AND_RESEND,
-      LAST_WRITER,
-    ]);
-    const { drawChange, drawWaitUs } = createChangeSource(listWithTombstones, seed);
+    const { session, runs, waitGaps } = recordSession(reordering, [ERASE, COMBINE_AND_RESEND, LAST_WRITER]);
+    const { drawChange, drawWaitUs } = createChangeSource(reordering, seed);
     const race = seed % 10 === 0 ? [CUT, act('sam-re-adds'), 1, act('kim-deletes'), 1, HEAL, 2] : [];
     const steps = range(6).flatMap(() => [
       drawChange(),
@@ -548,7 +560,7 @@ describe('a list that erases its tombstones', () => {
       for (const [outcome, text] of recorded.outcomes) {
         const found = returns.find(({ deletion }) => deletion.call === outcome.id);
         const claim: Claim = [
-          /and (?:his|her|(\w+)’s) phone erased the tombstone\. Then a list from (\w+) came that still had that (\w+), so the \3 looked new/,
+          /and (?:his|her|(\w+)’s) phone erased the tombstone\. Then an older list from (\w+) arrived late\. It still had that (\w+), so the \3 looked new/,
           (owner, sender, item) => {
             const { entry, sent, tag, deletion } = found as (typeof returns)[number];
             const phone = entry.node as string;
@@ -559,8 +571,17 @@ describe('a list that erases its tombstones', () => {
             ]);
             expect(oracle.getPayload(phone, entry.id).removed).not.toContain(tag);
             expect(outcome.explain().entries).toContain(sent);
+            const earlier = oracle.merges.filter(
+              (merge) => merge.entry.node === phone && merge.entry.id < entry.id,
+            );
+            expect(earlier.some((merge) => merge.sent.id > sent.id)).toBe(true);
           },
         ];
+        if (outcome.listTags().includes('waiting')) {
+          const { f, phone } = oracle.edits.find(({ call }) => call === outcome.id) as TracedEdit;
+          const { removed } = getPayloads(outcome.moment.view)[phone === 'K' ? 0 : 1] as Payload;
+          expect(outcome.listTags().includes('piled up')).toBe(f === 'remove' && removed.length >= 3);
+        }
         if (outcome.status !== 'wrong') continue;
         checkClaims(text, [claim, ...listClaims(recorded, oracle, outcome, true)], seen);
       }

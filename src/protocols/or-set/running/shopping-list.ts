@@ -18,7 +18,6 @@ import { OTHER_PHONE, OWNERS, PHONES, type Phone, phonesModule } from './phones-
 
 const RESEND_MS = 1800;
 const PARAMS = { versions: 'wall clock', resendUs: RESEND_MS * ms };
-const HOLD_MS = 5000;
 const MINUTE_US = 60 * second;
 const PHONE_LINKS = [PHONES];
 /** In the order of a drawn list. Only a learner edits the flour. */
@@ -181,7 +180,7 @@ function drawWithTombstones(facts: ListFacts, run: SceneRun, phone: Phone): Mark
   return drawPhone(facts, run, phone, stamp);
 }
 
-/** The same list, which also counts its tombstones, and in which a learner can let newer lists overtake one. */
+/** The same list, which also counts its tombstones. */
 export const listWithTombstones: RunningSystem<ListFacts, ListTag> = {
   ...shoppingList,
   scene: {
@@ -197,15 +196,6 @@ export const listWithTombstones: RunningSystem<ListFacts, ListTag> = {
     },
   },
   actions: {
-    'delay-list': {
-      label: `Delay a list by ${formatSeconds(HOLD_MS)}`,
-      requests: [],
-      react(entry) {
-        if (entry.type !== 'sent' || entry.kind !== 'list') return [];
-        const { from, to, kind, nth } = entry;
-        return [{ verb: 'delay', message: { from, to, kind, nth }, byUs: HOLD_MS * ms }];
-      },
-    },
     'sam-re-adds': { label: 'Sam re-adds flour', requests: [remove('sam', 'flour'), add('sam', 'flour')] },
     'kim-deletes': createAction('Kim deletes flour', remove('kim', 'flour')),
   },

@@ -8,7 +8,7 @@ import { type Claim, checkClaims, parseMs, traceMessages } from '#/engine/runnin
 import type { Entry, OperationRecord } from '#/engine/sim';
 import { findMissingCause, findOrderConflict, findStaleRead } from '../anomalies';
 import { dinnerChat, quizShow, teamChat } from './chats';
-import type { ChatPost } from './roles';
+import { type ChatPost, MAX_BACKLOG, type Replica } from './roles';
 
 const SEQUENCER = 'first is sequencer';
 const STORIES = [
@@ -25,9 +25,14 @@ const toDesign = (order: string) => ({
   params: order === 'numbers only' ? { order: SEQUENCER, holdsBack: false } : { order },
 });
 
-function playOffline(system: RunningSystem, orders: readonly string[], gaps: number) {
+function playOffline(
+  system: RunningSystem,
+  orders: readonly string[],
+  gaps: number,
+  links = system.cuttable,
+) {
   const recording = recordSession(system, orders.map(toDesign));
-  for (const link of system.cuttable.map(getLinkId)) recording.session.apply({ type: 'cut', link });
+  for (const link of links.map(getLinkId)) recording.session.apply({ type: 'cut', link });
   recording.waitGaps(gaps);
   recording.session.apply({ type: 'repair' });
   recording.waitGaps(8);
@@ -138,6 +143,9 @@ const cases = STORIES.flatMap(({ system, hub, harms, orders }) =>
     { recording: playOffline(system, orders, 6), played: orders },
     ...(system === quizShow
       ? [{ recording: playOffline(system, [SEQUENCER], 62), played: [SEQUENCER] }]
+      : []),
+    ...(system === dinnerChat
+      ? [{ recording: playOffline(system, [SEQUENCER], 68, [['Bob', 'Cem']]), played: [SEQUENCER] }]
       : []),
   ].flatMap(({ recording, played }, play) =>
     recording.runs.map((recorded, row) => {
@@ -278,7 +286,7 @@ describe('the judge of a running chat', () => {
 
 const FATES: Readonly<Record<string, string>> = {
   'was still on its way': 'under way',
-  'had arrived, but had to wait': 'delivered',
+  'was still held back': 'delivered',
   'had been stopped by a cut': 'cut',
   'had been lost on its way': 'lost',
   'had arrived during a crash': 'receiver down',
@@ -323,7 +331,7 @@ function listClaims(test: Case, outcome: KeptOutcome): Claim[] {
       },
     ),
     claim(
-      `^${SERVER} showed ${TEXT} first\\. ${SERVER} showed ${TEXT} first, because “\\2” ${FATE}\\.( Causal order allows that| Sorting repairs that later| This design doesn’t wait for a missing number)?`,
+      `^${SERVER} showed ${TEXT} first\\. ${SERVER} showed ${TEXT} first, because “\\2” ${FATE}\\.( Causal order allows that| Sorting repairs that once it arrives| This design doesn’t wait for a missing number)?`,
       (witness, other, node, text, fate, note) => {
         expect([text, tags.includes('swapped')]).toEqual([own, true]);
         expect(getShownId(witness, other)).toBeLessThan(
@@ -339,12 +347,13 @@ function listClaims(test: Case, outcome: KeptOutcome): Claim[] {
       },
     ),
     claim(
-      `^${SERVER} held ${TEXT} back\\. (Its cause|The lower number), ${TEXT}, ${FATE}\\.(?: The wait ended after ${TIME})?`,
+      `^${SERVER} held ${TEXT} back\\. (Its cause,|(?:Bob|Lisbon)(?:’s \\w+)? had put) ${TEXT}(?:,| before it, and that message) ${FATE}\\.(?: The wait ended after ${TIME})?`,
       (node, text, reason, other, fate, time) => {
         const arrival = getArrival(text, node) as Entry;
         const showing = recorded.trace[getShownId(node, text)];
         expect([text, tags.includes('held'), showing?.event === arrival.event]).toEqual([own, true, false]);
-        if (reason === 'Its cause') expect(oracle.causes.get(text)).toContain(other);
+        expect(reason).toContain(order === 'causal' ? 'cause' : hub);
+        if (order === 'causal') expect(oracle.causes.get(text)).toContain(other);
         else expect(getShownId(hub, other)).toBeLessThan(getShownId(hub, text));
         expect(getArrival(other, node)?.id ?? Infinity).toBeGreaterThan(arrival.id);
         // A post that two servers hold is described at the second only once the first has shown it.
@@ -372,8 +381,24 @@ function listClaims(test: Case, outcome: KeptOutcome): Claim[] {
     }),
     claim(`${TEXT} must go through ${SERVER}, and ${FATE}`, (text, node, fate) => {
       expect([text, node]).toEqual([own, hub]);
+      expect(FATES[fate]).not.toBe('delivered');
       expectAbsent(text, node, fate);
     }),
+    claim(
+      `${TEXT} must go through ${SERVER}, which was full\\. That is this simulation’s limit`,
+      (text, node) => {
+        const arrival = getArrival(text, hub) as Entry;
+        const { backlog } = recorded.trace
+          .flatMap((entry) =>
+            entry.type === 'persisted' && entry.key === 'replica' && entry.event === arrival.event
+              ? (entry.value as Replica)
+              : [],
+          )
+          .at(-1) as Replica;
+        expect([text, node, backlog.length]).toEqual([own, hub, MAX_BACKLOG]);
+        expect(getShownId(hub, text)).toBeGreaterThanOrEqual(endId);
+      },
+    ),
     claim(`${SERVER} had ${TEXT}, but its answer ${FATE}`, (node, text, fate) => {
       expect([text, node, getShownId(node, text) < endId]).toEqual([own, hub, true]);
       expectAbsent(text, home, fate);
@@ -437,7 +462,12 @@ function listClaims(test: Case, outcome: KeptOutcome): Claim[] {
         );
         const isUnconfirmed = ({ text, author, entry }: (typeof oracle.posts)[number]) =>
           node === hub
-            ? getShownId(hub, text) < endId && !acks.some(({ sent }) => getShownId(sent.from, text) < sent.id)
+            ? getShownId(hub, text) < endId &&
+              oracle.copies.some(
+                (peer) =>
+                  peer !== hub &&
+                  !acks.some(({ sent }) => sent.from === peer && getShownId(peer, text) < sent.id),
+              )
             : author === node && entry.id < endId && (getArrival(text, node)?.id ?? Infinity) >= endId;
         expect([node, post, oracle.posts.filter(isUnconfirmed).length]).toEqual([
           home,

@@ -55,7 +55,7 @@ const markWriting = ({ post, startUs }: Journey): LaneMark => ({
 function describeFate(flight: Flight | undefined): string {
   const end = flight?.end;
   if (!end) return 'was still on its way';
-  if (end.type === 'delivered') return 'had arrived, but had to wait';
+  if (end.type === 'delivered') return 'was still held back';
   if (end.reason === 'cut') return 'had been stopped by a cut';
   return end.reason === 'lost' ? 'had been lost on its way' : 'had arrived during a crash';
 }
@@ -83,7 +83,7 @@ export function createExplainer({ users, nameServer: name }: Story, params: Chat
   const listRequests = (journey: Journey) => (hasCoordinator(params) ? listTries(journey, coordinator) : []);
   const getSwapNote = (): string => {
     if (order === 'causal') return ' Causal order allows that.';
-    if (order === 'eventual') return ' Sorting repairs that later.';
+    if (order === 'eventual') return ' Sorting repairs that once it arrives.';
     return hasCoordinator(params) ? ' This design doesn’t wait for a missing number.' : '';
   };
 
@@ -116,9 +116,13 @@ export function createExplainer({ users, nameServer: name }: Story, params: Chat
     },
 
     explainHold(journey: Journey, missing: Journey, node: string, at: Micros): Account {
-      const reason = order === 'causal' ? 'Its cause' : 'The lower number';
+      // A text begins with its round's number, so “a lower number” would seem to mean that.
+      const reason =
+        order === 'causal'
+          ? `Its cause, ${quote(missing)},`
+          : `${name(coordinator)} had put ${quote(missing)} before it, and that message`;
       return {
-        text: `${name(node)} held ${quote(journey)} back. ${reason}, ${quote(missing)}, ${describeAbsence(missing, node)}.`,
+        text: `${name(node)} held ${quote(journey)} back. ${reason} ${describeAbsence(missing, node)}.`,
         flights: [missing.firstTries[node], journey.arrivals[node], ...listRequests(journey)],
         marks: [{ node, at, label: 'held back', tone: 'waiting' }],
       };
@@ -134,9 +138,12 @@ export function createExplainer({ users, nameServer: name }: Story, params: Chat
           flights: [...listRequests(journey), journey.firstTries[node]],
           marks,
         };
+      const obstacle = journey.arrivals[coordinator]
+        ? 'which was full. That is this simulation’s limit'
+        : `and ${describeAbsence(journey, coordinator)}`;
       const reason = journey.showings[coordinator]
         ? `${name(coordinator)} had ${quote(journey)}, but its answer ${describeAbsence(journey, author)}`
-        : `${quote(journey)} must go through ${name(coordinator)}, and ${describeAbsence(journey, coordinator)}`;
+        : `${quote(journey)} must go through ${name(coordinator)}, ${obstacle}`;
       return {
         text: `${noAnswer(author)} ${reason}.`,
         flights: [...listRequests(journey), journey.firstTries[author]],
