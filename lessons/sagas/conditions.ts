@@ -1,4 +1,4 @@
-/** What the puzzles and the sandbox ask about a run. */
+/** What the puzzles ask about a run. */
 
 import { anyOf, disturbed, keyMoment, run, used } from '#/course/author';
 

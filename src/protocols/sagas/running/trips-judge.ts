@@ -1,0 +1,203 @@
+/** Follows each trip until nothing can change it. It is wrong if it has failed, and a booking is left for good. */
+
+import { asMessage } from '#/engine/contracts/selectors';
+import { getMessageKey } from '#/engine/running/message-key';
+import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
+import type { EntryOf, Micros } from '#/engine/sim';
+import {
+  describeTimeout,
+  explainTrip,
+  type Flight,
+  isBooked,
+  isFreedAfterCrash,
+  listSteps,
+  type Step,
+  type Trip,
+  type TripState,
+} from './explain-trip';
+import { getTripNumber, MAX_UNFINISHED, type Service, type TripMessages, type TripParams } from './roles';
+
+/**
+ * `needless`: both steps were done and then undone, without a crash of the site.
+ * `overtaken`: a booking is left because “book” arrived after “cancel”, without a crash of the site.
+ * `resumed`: the site crashed while it was undoing the trip, and freed the seat after its restart.
+ * `forgotten`: the seat is left because a crash erased the trip.
+ */
+export type TripTag = Status | 'needless' | 'overtaken' | 'resumed' | 'forgotten';
+
+export interface TripFacts {
+  /** The trips with the latest news, by number. */
+  readonly shown: readonly {
+    readonly number: number;
+    readonly state: TripState | undefined;
+    readonly bookings: readonly Service[];
+  }[];
+  readonly strandedCount: number;
+  /** The seats of failed trips that the site has yet to cancel. */
+  readonly heldCount: number;
+}
+
+const STATUSES: Readonly<Record<TripState, Status>> = {
+  unreached: 'error',
+  rejected: 'error',
+  booked: 'right',
+  undoing: 'unsynced',
+  undone: 'error',
+  untold: 'unknown',
+  stranded: 'wrong',
+};
+
+const createStep = (node: Service): Step => ({ node, cancels: {}, cancelCount: 0 });
+const hasFailed = ({ timeout, crash }: Trip) => timeout !== undefined || crash !== undefined;
+
+/** Returns undefined while the trip takes its usual course, or a request that the site has given up is under way. */
+function getState(trip: Trip): TripState | undefined {
+  if (trip.request?.end?.type === 'dropped') return 'unreached';
+  if (trip.answer === 'busy') return 'rejected';
+  if (trip.answer === 'booked') return 'booked';
+  if (!hasFailed(trip)) return undefined;
+  if (trip.isUnfinished) return 'undoing';
+  if (trip.requestCount > 0) return undefined;
+  const bookedCount = listSteps(trip).filter(isBooked).length;
+  if (bookedCount === 0) return 'undone';
+  return bookedCount === 2 && !trip.answer ? 'untold' : 'stranded';
+}
+
+function listTags(trip: Trip, state: TripState): TripTag[] {
+  const tags: TripTag[] = [STATUSES[state]];
+  const hasCrashed = trip.crash !== undefined;
+  const hadBoth = listSteps(trip).every(({ bookedAt }) => bookedAt !== undefined);
+  if (state === 'undone' && hadBoth && !hasCrashed) tags.push('needless');
+  if (state === 'undone' && trip.timeout && isFreedAfterCrash(trip)) tags.push('resumed');
+  if (state === 'stranded' && trip.answer === 'cancelled' && !hasCrashed) tags.push('overtaken');
+  if (state === 'stranded' && !trip.answer && isBooked(trip.steps.flight)) tags.push('forgotten');
+  return tags;
+}
+
+export function createTripsJudge(
+  params: TripParams,
+  report: (outcome: Outcome<TripTag>) => void,
+): RunningJudge<TripFacts> {
+  const trips = new Map<number, Trip>();
+  const flights = new Map<string, { readonly flight: Flight; readonly trip: Trip }>();
+  /** The latest message that arrived, which a service's reply is for. */
+  let delivered: Flight | undefined;
+  let shown: readonly Trip[] = [];
+  let strandedCount = 0;
+
+  /** Makes room by dropping a finished trip, so that the stage has every seat that is held. */
+  function show(trip: Trip): void {
+    if (shown.includes(trip) || !trip.steps.flight.book) return;
+    const dropped =
+      shown.length < MAX_UNFINISHED ? undefined : shown.find(({ isUnfinished }) => !isUnfinished);
+    if (!dropped && shown.length >= MAX_UNFINISHED) return;
+    shown = [...shown.filter((other) => other !== dropped), trip].sort((a, b) => a.number - b.number);
+  }
+
+  function judge(trip: Trip, nowUs: Micros): void {
+    const state = getState(trip);
+    if (!state) return;
+    if (state !== 'undoing') trips.delete(trip.number);
+    if (state === 'stranded') strandedCount++;
+    const explain = explainTrip(trip, state);
+    const { text } = explain();
+    if (text === trip.text) return;
+    trip.state = state;
+    trip.text = text;
+    show(trip);
+    const { op: id, node, at: startUs } = trip.invoked;
+    const tags = listTags(trip, state);
+    report({ id, node, startUs, endUs: nowUs, status: STATUSES[state], listTags: () => tags, explain });
+  }
+
+  function onReplied(trip: Trip, reply: Flight, request: Flight): void {
+    const { kind, from, at } = reply.sent;
+    const step = trip.steps[from as Service];
+    request.reply = reply;
+    trip.requestCount--;
+    if (kind !== 'compensated') {
+      step.isOvertaken = step.cancels.arrived !== undefined;
+      if (kind === 'done') step.bookedAt = at;
+      return;
+    }
+    step.cancels.arrived ??= request;
+    if (!isBooked(step)) return;
+    step.cancels.effective = request;
+    step.cancelledAt = at;
+  }
+
+  function onSent(sent: EntryOf<'sent'>): void {
+    const message = asMessage<TripMessages>(sent);
+    const trip = trips.get(message.body.trip);
+    if (!trip) return;
+    const flight: Flight = { sent };
+    flights.set(getMessageKey(sent), { flight, trip });
+    const step = trip.steps[sent.to as Service];
+    if (message.kind === 'trip') trip.request = flight;
+    else if (message.kind === 'answer') {
+      trip.answer = message.body.answer;
+      trip.answeredAt = sent.at;
+      trip.isUnfinished = false;
+    } else if (message.kind === 'transaction') {
+      step.book = flight;
+      trip.requestCount++;
+      trip.isUnfinished = true;
+      show(trip);
+    } else if (message.kind === 'compensation') {
+      step.cancels.first ??= flight;
+      step.cancelCount++;
+      trip.requestCount++;
+    } else onReplied(trip, flight, delivered as Flight);
+    judge(trip, sent.at);
+  }
+
+  function onEnded(end: EntryOf<'delivered' | 'dropped'>): void {
+    const { flight, trip } = flights.get(getMessageKey(end)) ?? {};
+    if (!flight || !trip) return;
+    flights.delete(getMessageKey(end));
+    flight.end = end;
+    if (end.type === 'delivered') delivered = flight;
+    else if (trips.has(trip.number)) {
+      if (end.from === 'site') trip.requestCount--;
+      judge(trip, end.at);
+    }
+  }
+
+  function onTimeout(number: number, at: Micros): void {
+    const trip = trips.get(number) as Trip;
+    const step = listSteps(trip).findLast(({ book }) => book) as Step;
+    if (!hasFailed(trip)) trip.timeout = { at, text: describeTimeout(step) };
+  }
+
+  function onSiteCrashed(crash: EntryOf<'crashed'>): void {
+    for (const trip of [...trips.values()].filter(({ isUnfinished }) => isUnfinished)) {
+      trip.crash ??= crash;
+      trip.isUnfinished = params.keepsLog;
+      judge(trip, crash.at);
+    }
+  }
+
+  return {
+    onEntry(entry) {
+      if (entry.type === 'invoked') {
+        const number = getTripNumber(entry.op);
+        const steps = { flight: createStep('flight'), hotel: createStep('hotel') };
+        trips.set(number, { invoked: entry, number, steps, isUnfinished: false, requestCount: 0 });
+      } else if (entry.type === 'sent') onSent(entry);
+      else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
+      else if (entry.type === 'timer fired') onTimeout(Number(entry.name.split(' ').at(-1)), entry.at);
+      else if (entry.type === 'crashed' && entry.node === 'site') onSiteCrashed(entry);
+    },
+    getFacts: () => ({
+      shown: shown.map((trip) => ({
+        number: trip.number,
+        state: trip.state,
+        bookings: listSteps(trip).flatMap((step) => (isBooked(step) ? step.node : [])),
+      })),
+      strandedCount,
+      heldCount: [...trips.values()].filter(
+        (trip) => trip.isUnfinished && hasFailed(trip) && isBooked(trip.steps.flight),
+      ).length,
+    }),
+  };
+}

@@ -1,0 +1,119 @@
+/** Nora keeps booking trips. The designs differ in `compensates`, `remembersCompensations` and `keepsLog`. */
+
+import { defineLabels, TIMEOUT } from '#/engine/contracts/labels';
+import { createLossSlider, setDelay } from '#/engine/running/network-sliders';
+import type { Reading, RunningSystem } from '#/engine/running/running-system';
+import { adapt, constantLatency, link } from '#/engine/scenario/builders';
+import type { Scenario } from '#/engine/scenario/schema/scenario';
+import { defineProtocol } from '#/engine/sim';
+import { formatCount, formatDuration } from '#/engine/text';
+import { ms, second } from '#/engine/units';
+import { sagas } from '..';
+import lessonScenario from '../scenarios/sagas';
+import {
+  coordinator,
+  customer,
+  service,
+  TIMEOUT_US,
+  type TripDisk,
+  type TripMessages,
+  type TripParams,
+} from './roles';
+import { createTripsJudge, type TripFacts, type TripTag } from './trips-judge';
+import { tripsScene } from './trips-scene';
+
+const PARAMS: TripParams = { compensates: true, remembersCompensations: true, keepsLog: true };
+const DELAY_MS = 200;
+const HOTEL_LINK = ['site', 'hotel'] as const;
+const LINKS = [['site', 'flight'], HOTEL_LINK] as const;
+const MESSAGE_NAMES: Readonly<Record<string, string>> = {
+  transaction: 'book',
+  compensation: 'cancel',
+  rejected: 'refused',
+  trip: 'trip',
+};
+
+const labels = defineLabels<TripMessages, TripDisk>({
+  title: sagas.labels.title,
+  icons: sagas.labels.icons,
+  messages: {
+    trip: 'trip request',
+    answer: 'answer',
+    transaction: 'booking request',
+    compensation: 'cancellation',
+    done: 'confirmation',
+    rejected: 'refusal',
+    compensated: 'cancellation reply',
+  },
+  operations: { book: 'trip' },
+  writes: { log: 'logs its unfinished trips', records: 'saves its bookings' },
+  timers: { 'wait for': TIMEOUT },
+});
+
+const readCount = (value: number, noun: string, tone: Reading['tone']): Reading => ({
+  value,
+  text: formatCount(value, noun),
+  tone: value > 0 ? tone : 'plain',
+});
+
+export const trips: RunningSystem<TripFacts, TripTag> = {
+  module: {
+    ...sagas,
+    labels,
+    protocol: defineProtocol<TripMessages, TripParams, TripDisk>({
+      name: sagas.protocol.name,
+      assumes: sagas.protocol.assumes,
+      roles: { coordinator, service, customer },
+      params: PARAMS,
+    }),
+  },
+  scenario: adapt(lessonScenario, {
+    nodes: [...lessonScenario.nodes, { id: 'nora', role: 'customer', label: 'Nora' }],
+    links: [
+      ...LINKS.map(([a, b]) => link(a, b, constantLatency(DELAY_MS * ms))),
+      link('nora', 'site', constantLatency(50 * ms)),
+    ],
+    playbackUsPerSecond: 600 * ms,
+    workload: [],
+    script: [],
+    knobs: [],
+  }) as Scenario,
+  scene: tripsScene,
+  lanes: ['nora', 'flight', 'site', 'hotel'],
+  nameMessage: ({ kind }) => MESSAGE_NAMES[kind] ?? '',
+  clientGroups: [{ label: 'Trips', nodes: ['nora'] }],
+  statusNames: {
+    right: 'booked',
+    unsynced: 'undoing',
+    error: 'no trip',
+    unknown: 'not told',
+    wrong: 'left booked',
+  },
+  gapUs: second,
+  recentCount: 4,
+  getRequests: () => [{ node: 'nora', op: { f: 'book', value: 'trip' } }],
+  actions: {},
+  gauges: {
+    stranded: { isTotal: true, read: ({ strandedCount }) => readCount(strandedCount, 'trip', 'failed') },
+    held: { read: ({ heldCount }) => readCount(heldCount, 'seat', 'waiting') },
+  },
+  sliders: {
+    loss: createLossSlider(LINKS),
+    delay: {
+      label: 'Delay to hotel',
+      min: DELAY_MS,
+      max: 1600,
+      step: 200,
+      defaultValue: DELAY_MS,
+      format: (delayMs) => formatDuration(delayMs * ms),
+      getCommands: (delayMs) => [setDelay([HOTEL_LINK], delayMs)],
+      describeLimit: ({ delay = 0 }) => ({
+        text: `The hotel’s answer takes ${formatDuration(2 * delay * ms)}. The site waits ${formatDuration(TIMEOUT_US)}.`,
+        isCrossed: 2 * delay * ms > TIMEOUT_US,
+      }),
+    },
+  },
+  crashable: { site: [38, -32], flight: [-14, -36], hotel: [12, -36] },
+  cuttable: LINKS,
+  createJudge: (design, report) => createTripsJudge({ ...PARAMS, ...design }, report),
+};
