@@ -5,7 +5,7 @@ export default definePlayground({
   system: trips,
   rows: [
     {
-      id: 'none',
+      id: 'no-undo',
       label: 'No undo',
       rule: 'After a timeout, the site only says “failed”.',
       params: { compensates: false, remembersCompensations: false, keepsLog: false },
