@@ -22,7 +22,7 @@ const leadsBar = {
   endLabel: 'steps down',
 } as const;
 
-export const readMarks = [
+const readMarks = [
   { on: bobHears(0), label: '“no order”', tone: 'harm', when: [isStale] },
   { on: bobHears(0), label: '“no order”' },
   { on: bobHears('pizza'), label: 'sees the pizza', tone: 'ok' },

@@ -108,9 +108,11 @@ const oracle: SceneOracle = (run) => {
 export default oracle;
 
 export const laneOracle: LaneOracle = ({ node, label, texts, marks }) => {
-  const hasPizza = marks.some(
-    (mark) => mark.type === 'glyph' && mark.node === node && mark.glyph === 'pizza',
-  );
+  const hasGlyph = (glyph: string) =>
+    marks.some((mark) => mark.type === 'glyph' && mark.node === node && mark.glyph === glyph);
+  // In the puzzle with the cook, the bars show who leads.
+  if (marks.some((mark) => mark.node === 'bob')) return label.startsWith('leads') === hasGlyph('crown');
+  const hasPizza = hasGlyph('pizza');
   // A long log only counts its last entries.
   if (!hasPizza && texts.some((text) => text.endsWith(' more'))) return true;
   return node.startsWith('S') ? (label === 'has pizza') === hasPizza : !label;

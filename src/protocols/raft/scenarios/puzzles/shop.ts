@@ -124,14 +124,3 @@ export const shopWithCook = adapt(shop, {
   stop: { atUs: 810 * ms },
   playbackUsPerSecond: 50 * ms,
 });
-
-/** Alice and Bob both ask S1 first, and try the next server if they get no answer. */
-export const shopWithRetries = adapt(shop, {
-  nodes,
-  links: [...shop.links, ...connect('bob', 'S1', 'S2', 'S3')],
-  params: { ...shop.params, retryUs: 250 * ms },
-  durable: { alice: { home: 'S1' }, bob: { home: 'S1' } },
-  workload: [orderAt(320 * ms), { id: 'bob-reads', at: 850 * ms, node: 'bob', op: { f: 'read' } }],
-  stop: { atUs: 1600 * ms },
-  playbackUsPerSecond: 50 * ms,
-});

@@ -1,0 +1,177 @@
+/** Says what became of an order or a read, from its own messages and the election that it met. */
+
+import type { Explanation } from '#/engine/running/running-system';
+import type { EntryOf, Micros } from '#/engine/sim';
+import { formatCount } from '#/engine/text';
+import { MAX_UNCOMMITTED } from './order-roles';
+
+export interface Flight {
+  readonly sent: EntryOf<'sent'>;
+  end?: EntryOf<'delivered' | 'dropped'>;
+  /** The orders in the sender's log. */
+  readonly orders: ReadonlySet<number>;
+  /** For a server's reply: the message that it was handling. */
+  readonly trigger?: Flight | undefined;
+  reply?: Flight;
+}
+
+/** A server's time as leader. */
+export interface Leadership {
+  readonly node: string;
+  readonly term: number;
+  /** The vote that it won with, and the orders that it had then. */
+  readonly vote: Flight;
+  readonly orders: ReadonlySet<number>;
+  end?: { readonly at: Micros; readonly label: 'crashed' | 'stepped down' };
+}
+
+/** A request at one leader. */
+export interface Attempt {
+  readonly leader: Leadership;
+  readonly request: Flight;
+  /** Empty if the leader ignored it. */
+  readonly copies: Flight[];
+  answer?: Flight;
+}
+
+export interface Call {
+  readonly invoked: EntryOf<'invoked'>;
+  readonly requests: Flight[];
+  readonly attempts: Attempt[];
+}
+
+/** An order that Alice has heard “saved” for. */
+export interface SavedOrder {
+  readonly invoked: EntryOf<'invoked'>;
+  readonly number: number;
+  readonly attempt: Attempt;
+}
+
+type LaneMark = Explanation['marks'][number];
+
+/** Takes the messages as they are now. Those that are still under way get their ends later. */
+function explain(
+  text: string,
+  flights: readonly (Flight | undefined)[],
+  marks: readonly LaneMark[],
+  omitsRepeats = false,
+) {
+  return (): Explanation => ({
+    text,
+    marks,
+    omitsRepeats,
+    entries: flights.flatMap((flight) => [flight?.sent ?? [], flight?.end ?? []].flat()),
+  });
+}
+
+const formatOrder = (order: number) => (order > 0 ? `#${order}` : '“no order”');
+const markEnd = ({ end }: Flight, label: string, tone: LaneMark['tone']): LaneMark => ({
+  node: end?.node ?? '',
+  at: end?.at ?? 0,
+  label,
+  tone,
+});
+const markWin = ({ vote, term }: Leadership, tone: LaneMark['tone']) =>
+  markEnd(vote, `wins term ${term}`, tone);
+
+/** Returns the follower's reply that an answer waited for. */
+function getConfirmation({ answer }: Attempt): Flight | undefined {
+  return answer?.trigger?.sent.kind === 'Appended' ? answer.trigger : undefined;
+}
+
+function listAnswerFlights(attempt: Attempt): (Flight | undefined)[] {
+  const confirmation = getConfirmation(attempt);
+  return [attempt.request, confirmation?.trigger, confirmation, attempt.answer];
+}
+
+export function explainAnswer(attempt: Attempt, order: number) {
+  const { node } = attempt.leader;
+  const follower = getConfirmation(attempt)?.sent.from;
+  const isRead = attempt.request.sent.from === 'bob';
+  const check = follower ? `checked with ${follower} that it still led` : 'asked no other server first';
+  const text = isRead
+    ? `${node} ${check}, and told Bob ${formatOrder(order)}.`
+    : `${node} said “saved” once ${follower} had #${order} too, which makes 2 of 3 servers.`;
+  return explain(text, listAnswerFlights(attempt), [
+    markEnd(attempt.answer as Flight, isRead ? formatOrder(order) : 'saved', 'ok'),
+  ]);
+}
+
+/** `uncommitted`: the leader had the order, but didn't know yet that it was committed. */
+export function getStaleCause({ leader, answer }: Attempt, { number, attempt }: SavedOrder) {
+  if (leader.term < attempt.leader.term) return 'replaced';
+  return answer?.orders.has(number) ? 'uncommitted' : 'lacking';
+}
+
+export function explainStaleRead(attempt: Attempt, order: number, missed: SavedOrder) {
+  const { leader } = attempt;
+  const saver = missed.attempt.leader;
+  const cause = getStaleCause(attempt, missed);
+  const reason = {
+    replaced: `${leader.node} still acted as leader of term ${leader.term}`,
+    uncommitted: `${leader.node} had it, but hadn’t committed its no-op of term ${leader.term} yet`,
+    lacking: `${leader.node} led term ${leader.term} without it`,
+  }[cause];
+  const save = missed.attempt.answer as Flight;
+  return explain(
+    `${saver.node} had saved #${missed.number} in term ${saver.term}. ${reason}, and told Bob ${formatOrder(order)}.`,
+    listAnswerFlights(attempt),
+    [
+      { node: saver.node, at: save.sent.at, label: `saves #${missed.number}`, tone: 'ok' },
+      ...(cause === 'replaced' ? [] : [markWin(leader, 'stored')]),
+      markEnd(attempt.answer as Flight, formatOrder(order), 'harm'),
+    ],
+  );
+}
+
+/** @param count How many saved orders this election has lost. */
+export function explainLoss({ number, attempt }: SavedOrder, winner: Leadership, count: number) {
+  const { vote, node, term } = winner;
+  const confirmation = getConfirmation(attempt);
+  return explain(
+    `${vote.sent.from} had the saved #${number}, but voted for ${node}. So ${node} won term ${term}, which lost ${formatCount(count, 'saved order')}.`,
+    [confirmation?.trigger, confirmation, vote.trigger, vote],
+    [
+      { node: attempt.leader.node, at: attempt.answer?.sent.at ?? 0, label: `saves #${number}`, tone: 'ok' },
+      markWin(winner, 'harm'),
+    ],
+  );
+}
+
+/** @param refusal A no to an older log, in a term that was later than any leader's when the request arrived. */
+export function explainSilence(
+  { invoked, requests, attempts }: Call,
+  at: Micros,
+  refusal: Flight | undefined,
+) {
+  const client = invoked.node ?? '';
+  const marks: LaneMark[] = [{ node: client, at, label: 'gives up', tone: 'waiting' }];
+  const attempt = attempts.findLast(({ copies }) => copies.length > 0) ?? attempts.at(-1);
+  if (!attempt) {
+    const text = `No server led when ${client === 'bob' ? 'Bob' : 'Alice'} asked.`;
+    if (!refusal) return explain(text, requests, marks);
+    const { from, to, body } = refusal.sent;
+    const { term } = body as { term: number };
+    return explain(
+      `${text} ${to} had started term ${term}, but ${from} refused to vote for its older log.`,
+      [refusal.trigger, refusal],
+      [{ node: client, at: invoked.at, label: 'asks', tone: 'plain' }, ...marks],
+    );
+  }
+  const { leader, request, copies } = attempt;
+  const { node, term, end } = leader;
+  if (copies.length === 0)
+    return explain(
+      `${node} led term ${term}, but already had ${MAX_UNCOMMITTED} or more uncommitted entries. It ignored the order.`,
+      [request],
+      marks,
+    );
+  const isInterrupted = end && !attempt.answer;
+  if (isInterrupted) marks.push({ node, ...end, tone: 'fault' });
+  const cause = isInterrupted
+    ? `${end.label} before a follower’s confirmation came`
+    : 'no follower’s confirmation came in time';
+  const doubt = client === 'alice' ? ' The order may survive or not.' : '';
+  const flights = [request, ...copies.flatMap((copy) => [copy, copy.reply])];
+  return explain(`${node} led term ${term}, but ${cause}.${doubt}`, flights, marks, !isInterrupted);
+}

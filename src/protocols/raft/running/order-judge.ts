@@ -1,0 +1,211 @@
+/** Follows each order and read. A saved order is lost once a later leader lacks it, and a read is stale if it misses one. */
+
+import { asMessage } from '#/engine/contracts/selectors';
+import { getMessageKey } from '#/engine/running/message-key';
+import type { Explanation, Outcome, RunningJudge, Status } from '#/engine/running/running-system';
+import { KEPT_GAPS } from '#/engine/running/session';
+import type { Entry, EntryOf, Micros } from '#/engine/sim';
+import { TERM_AND_VOTE } from '../disk';
+import {
+  type Call,
+  explainAnswer,
+  explainLoss,
+  explainSilence,
+  explainStaleRead,
+  type Flight,
+  getStaleCause,
+  type Leadership,
+  type SavedOrder,
+} from './explain-order';
+import { getLast, type OrderLog, type OrderMessages } from './order-roles';
+
+/**
+ * `mass loss`: it is one of at least four saved orders that one election has lost.
+ * `uncommitted`: a new leader had the order that a read has missed.
+ * `refused`: no server led, after a voter had refused an older log.
+ */
+export type OrderTag = Status | 'mass loss' | 'uncommitted' | 'refused';
+
+export interface OrderFacts {
+  readonly lostCount: number;
+  readonly staleCount: number;
+  readonly timeoutCount: number;
+  readonly lastWonTerm: number;
+  /** By client: its latest answer, or null after a timeout. */
+  readonly answers: Readonly<Record<string, { readonly order: number; readonly isStale: boolean } | null>>;
+}
+
+/** It also stands for the old orders that are in exactly the same logs. */
+type TrackedOrder = SavedOrder & { count: number; isLost?: boolean };
+
+const NO_ORDERS: ReadonlySet<number> = new Set();
+
+export function createOrderJudge(report: (outcome: Outcome<OrderTag>) => void): RunningJudge<OrderFacts> {
+  const flights = new Map<string, Flight>();
+  const calls = new Map<
+    string,
+    Call & { readonly lastSaved: SavedOrder | undefined; refusal?: Flight | undefined }
+  >();
+  /** The orders in each server's log. A log keeps only its end, so they are followed from copy to copy. */
+  const logs = new Map<string, ReadonlySet<number>>();
+  const leaders = new Map<string, Leadership>();
+  let saved: TrackedOrder[] = [];
+  let lastWinner: Leadership | undefined;
+  let refusal: Flight | undefined;
+  let delivered: Flight | undefined;
+  let facts: OrderFacts = { lostCount: 0, staleCount: 0, timeoutCount: 0, lastWonTerm: 0, answers: {} };
+
+  const getTrigger = ({ event }: Entry) => (delivered?.end?.event === event ? delivered : undefined);
+  const getTerm = (flight: Flight | undefined) =>
+    (flight?.sent.body as { term: number } | undefined)?.term ?? 0;
+
+  function end(
+    invoked: EntryOf<'invoked'>,
+    endUs: Micros,
+    tags: OrderTag[],
+    explain: () => Explanation,
+  ): void {
+    const { op: id, node, at: startUs } = invoked;
+    report({ id, node, startUs, endUs, status: tags[0] as Status, listTags: () => tags, explain });
+  }
+
+  function reportLosses(winner: Leadership, nowUs: Micros): void {
+    const missing = saved.filter(
+      ({ number, attempt }) => attempt.leader.term < winner.term && !winner.orders.has(number),
+    );
+    const lost = missing.filter(({ isLost }) => !isLost);
+    const count = lost.reduce((sum, order) => sum + order.count, 0);
+    facts = { ...facts, lostCount: facts.lostCount + count };
+    for (const order of lost) {
+      order.isLost = true;
+      end(
+        order.invoked,
+        nowUs,
+        count >= 4 ? ['wrong', 'mass loss'] : ['wrong'],
+        explainLoss(order, winner, count),
+      );
+    }
+  }
+
+  /** Logs are copied whole, so orders that are in the same logs now will always share their fate. */
+  function mergeOldOrders(): void {
+    const copies = [...logs.values(), ...[...flights.values()].map(({ orders }) => orders)];
+    const latest = new Map<string, TrackedOrder>();
+    for (const order of saved.slice(0, -KEPT_GAPS)) {
+      const key = [order.isLost, ...copies.map((orders) => orders.has(order.number))].join();
+      order.count += latest.get(key)?.count ?? 0;
+      latest.set(key, order);
+    }
+    saved = saved.filter(
+      (order, index) => index >= saved.length - KEPT_GAPS || [...latest.values()].includes(order),
+    );
+  }
+
+  function onLogSaved(entry: EntryOf<'persisted'>): void {
+    const node = entry.node as string;
+    const trigger = getTrigger(entry) as Flight;
+    const { term, order } = getLast(entry.value as OrderLog);
+    const orders = logs.get(node) ?? NO_ORDERS;
+    if (trigger.sent.kind === 'AppendEntries') logs.set(node, trigger.orders);
+    else if (trigger.sent.kind === 'request')
+      logs.set(node, new Set([...saved.flatMap(({ number }) => (orders.has(number) ? number : [])), order]));
+    else if (trigger.sent.kind === 'Vote') {
+      const winner = { node, term, vote: trigger, orders };
+      leaders.set(node, winner);
+      if (term > facts.lastWonTerm) lastWinner = winner;
+      facts = { ...facts, lastWonTerm: lastWinner?.term ?? 0 };
+      reportLosses(winner, entry.at);
+    }
+  }
+
+  function onSent(sent: EntryOf<'sent'>): void {
+    const { kind, body } = asMessage<OrderMessages>(sent);
+    const trigger = getTrigger(sent);
+    const isReply = kind === 'Vote' || kind === 'Appended';
+    // Only replies keep their trigger, or each message would keep all earlier ones.
+    const flight: Flight = {
+      sent,
+      orders: logs.get(sent.from) ?? NO_ORDERS,
+      trigger: isReply || kind === 'answer' ? trigger : undefined,
+    };
+    flights.set(getMessageKey(sent), flight);
+    if (isReply && trigger) trigger.reply = flight;
+    if (kind === 'Vote' && body.isLogOlder && body.term >= getTerm(refusal)) refusal = flight;
+    if (kind === 'request') calls.get(body.call)?.requests.push(flight);
+    for (const [id, { attempts }] of calls)
+      for (const attempt of attempts) {
+        if (kind === 'AppendEntries' && attempt.request === trigger) attempt.copies.push(flight);
+        if (kind === 'answer' && body.call === id && attempt.leader.node === sent.from)
+          attempt.answer = flight;
+      }
+  }
+
+  function onEnded(entry: EntryOf<'delivered' | 'dropped'>): void {
+    const flight = flights.get(getMessageKey(entry)) as Flight;
+    flights.delete(getMessageKey(entry));
+    flight.end = entry;
+    if (entry.type === 'dropped') return;
+    delivered = flight;
+    const { kind, body } = asMessage<OrderMessages>(entry);
+    const call = kind === 'request' && calls.get(body.call);
+    if (!call) return;
+    call.refusal = getTerm(refusal) > facts.lastWonTerm ? refusal : undefined;
+    const leader = leaders.get(entry.to);
+    if (leader) call.attempts.push({ leader, request: flight, copies: [] });
+  }
+
+  function onCompleted({ op, node, at, observation }: EntryOf<'completed' | 'late'>): void {
+    const call = calls.get(op);
+    if (!call) return;
+    calls.delete(op);
+    const { invoked, attempts, lastSaved } = call;
+    const attempt = attempts.find(({ answer }) => observation.as === 'value' && answer === delivered);
+    const order = observation.value as number;
+    const isStale = node === 'bob' && order < (lastSaved?.number ?? 0);
+    const answers = { ...facts.answers, [node as string]: attempt ? { order, isStale } : null };
+    facts = {
+      ...facts,
+      answers,
+      staleCount: facts.staleCount + Number(isStale),
+      timeoutCount: facts.timeoutCount + Number(!attempt),
+    };
+    if (!attempt) {
+      const isInDoubt = node === 'alice' && attempts.some(({ copies }) => copies.length > 0);
+      const tags: OrderTag[] =
+        attempts.length === 0 && call.refusal ? ['error', 'refused'] : [isInDoubt ? 'unknown' : 'error'];
+      return end(invoked, at, tags, explainSilence(call, at, call.refusal));
+    }
+    if (isStale && lastSaved) {
+      const tags: OrderTag[] =
+        getStaleCause(attempt, lastSaved) === 'uncommitted' ? ['wrong', 'uncommitted'] : ['wrong'];
+      return end(invoked, at, tags, explainStaleRead(attempt, order, lastSaved));
+    }
+    end(invoked, at, ['right'], explainAnswer(attempt, order));
+    if (node !== 'alice') return;
+    saved.push({ invoked, number: order, attempt, count: 1 });
+    // A later leader may have won while the confirmation was under way.
+    if (lastWinner && lastWinner.term > attempt.leader.term) reportLosses(lastWinner, at);
+    mergeOldOrders();
+  }
+
+  function endLeadership({ node, at }: Entry, label: 'crashed' | 'stepped down'): void {
+    const leader = leaders.get(node as string);
+    if (leader) leader.end = { at, label };
+    leaders.delete(node as string);
+  }
+
+  return {
+    onEntry(entry) {
+      if (entry.type === 'invoked')
+        calls.set(entry.op, { invoked: entry, requests: [], attempts: [], lastSaved: saved.at(-1) });
+      else if (entry.type === 'sent') onSent(entry);
+      else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
+      else if (entry.type === 'completed') onCompleted(entry);
+      else if (entry.type === 'crashed') endLeadership(entry, 'crashed');
+      else if (entry.type === 'persisted' && entry.key === TERM_AND_VOTE)
+        endLeadership(entry, 'stepped down');
+      else if (entry.type === 'persisted') onLogSaved(entry);
+    },
+    getFacts: () => facts,
+  };
+}
