@@ -46,7 +46,7 @@ interface Saga {
   isUndoing: boolean;
 }
 
-export interface SiteState {
+interface SiteState {
   /** The unfinished ones, oldest first. */
   sagas: Saga[];
 }

@@ -113,7 +113,7 @@ export const trips: RunningSystem<TripFacts, TripTag> = {
       }),
     },
   },
-  crashable: { site: [38, -32], flight: [-14, -36], hotel: [12, -36] },
+  crashable: { site: [32, -32], flight: [0, 34], hotel: [0, 34] },
   cuttable: LINKS,
   createJudge: (design, report) => createTripsJudge({ ...PARAMS, ...design }, report),
 };

@@ -34,7 +34,7 @@ export interface Part {
   isOverdue?: boolean;
 }
 
-export type Ending =
+type Ending =
   | { readonly type: 'commit' | 'crash'; readonly at: Micros }
   | {
       readonly type: 'no' | 'timeout';
