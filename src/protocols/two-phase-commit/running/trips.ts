@@ -129,7 +129,7 @@ export const trips: RunningSystem<TripFacts, TripTag> = {
       describeLimit: describeDelay,
     },
   },
-  crashable: { site: [48, -18], hotel: [-32, -42], airline: [32, -42] },
+  crashable: { site: [52, 0], hotel: [-32, -42], airline: [32, -42] },
   cuttable: SERVER_LINKS,
   createJudge: (_params, report) => createTripsJudge(report),
 };
