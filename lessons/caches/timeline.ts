@@ -1,13 +1,10 @@
 import { defineTimeline, ms } from '#/course/author';
 
-/** The cache's only note. It ends the bar of a refused set at once. */
-const refusal = { type: 'note', node: 'cache' } as const;
-const expiry = { type: 'timer fired', name: 'expiry' } as const;
 const cachedPrices = [10, 12].map(
   (price) =>
     ({
       from: { type: 'delivered', kind: 'set', contains: price },
-      until: [refusal, expiry, { type: 'delivered', kind: 'delete' }, { type: 'crashed' }],
+      until: [{ type: 'delivered', kind: 'delete' }, { type: 'crashed' }],
       label: `has $${price}`,
       tone: price === 10 ? 'waiting' : 'stored',
     }) as const,
@@ -37,9 +34,6 @@ export default defineTimeline({
     { on: { type: 'sent', kind: 'row', contains: 10, nth: 1 }, label: 'reads $10' },
     { on: { type: 'sent', kind: 'row', contains: 12, message: 1 }, label: 'reads $12' },
     { on: { type: 'sent', kind: 'write', nth: 1 }, label: 'writes $12' },
-    { on: refusal, label: 'refuses', tone: 'ok' },
-    { on: expiry, label: 'expires' },
-    rejection,
   ],
 });
 

@@ -3,7 +3,7 @@
 import type { Context, Observation, Outcome } from '#/engine/sim';
 import type { CacheDisk, CacheMessages, CacheParams, CacheRole } from './types';
 
-const CACHE_TIMEOUT_US = 500_000;
+export const CACHE_TIMEOUT_US = 500_000;
 const QUERY_TIMEOUT_US = 3_000_000;
 const RETRY_US = 100_000;
 /** Enough to outlast a lease whose holder never sets a price. */

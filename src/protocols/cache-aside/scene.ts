@@ -99,7 +99,8 @@ function drawVisitors(run: SceneRun): Mark[] {
   ];
 }
 
-function drawPriceTag(node: string, [x, y]: Point, price: number, tone: SceneTone): Mark[] {
+/** Draws a price on its tag. */
+export function drawPriceTag(node: string, [x, y]: Point, price: number, tone: SceneTone): Mark[] {
   return [
     { type: 'glyph', node, at: [x, y], glyph: 'price-tag', size: 58, tone },
     { type: 'token', node, at: [x + 6, y], text: formatPrice(price), size: 18, width: 38, height: 23, tone },

@@ -1,0 +1,67 @@
+import { definePlayground, second } from '#/course/author';
+import { visits } from '#/protocols/cache-aside/running/visits';
+
+export default definePlayground({
+  system: visits,
+  rows: [
+    {
+      id: 'plain',
+      label: 'No TTL',
+      rule: 'The cache accepts every set, and its entry never expires.',
+      params: {},
+    },
+    {
+      id: 'ttl',
+      label: 'TTL',
+      rule: 'The cache accepts every set, and drops the entry after 2 s.',
+      params: { ttlUs: 2 * second },
+    },
+    {
+      id: 'leases',
+      label: '+ Leases',
+      rule: 'Only the read with the lease may set the entry, which lasts 2 s.',
+      params: { ttlUs: 2 * second, design: 'leases' },
+    },
+  ],
+  sliders: ['query', 'loss'],
+  meters: [
+    { type: 'gauge', gauge: 'old', label: 'saw old price' },
+    { type: 'wait', clients: 'Visitors', label: 'wait' },
+  ],
+  goals: [
+    {
+      id: 'ttl-causes-errors',
+      text: 'Make the TTL leave a visitor without a price, whom “No TTL” serves.',
+      hint: 'Make queries slow, and wait until the entry expires.',
+      conclusion: 'A TTL has a price: an expiry is enough to start a stampede.',
+      needs: [
+        { row: 'ttl', tag: 'expiry-stampede' },
+        { row: 'plain', tag: 'right', isSameRequest: true },
+      ],
+      solution: [{ type: 'set', slider: 'query', value: 1100 }],
+    },
+    {
+      id: 'old-despite-leases',
+      text: 'Leases stop a late set. Make them miss a new price altogether.',
+      hint: 'Cut the link between Admin and the cache. Then raise the price.',
+      conclusion: 'Leases need the delete to arrive, so keep the TTL too.',
+      needs: [{ row: 'leases', tag: 'undeleted' }],
+      solution: [{ type: 'cut', link: 'admin-cache' }, { type: 'act', action: 'change' }, 6],
+    },
+    {
+      id: 'only-with-leases',
+      text: 'Make two shops show a visitor a stale price, while leases keep it out.',
+      hint: 'Make queries slower than Sam’s write and delete. Then raise the price during a miss.',
+      conclusion: 'The old set was refused. In return, this visitor waited for a query.',
+      needs: [
+        { row: 'leases', tag: 'refilled' },
+        { row: 'plain', tag: 'wrong', isSameRequest: true },
+        { row: 'ttl', tag: 'wrong', isSameRequest: true },
+      ],
+      solution: [
+        { type: 'set', slider: 'query', value: 500 },
+        { type: 'act', action: 'race' },
+      ],
+    },
+  ],
+});
