@@ -23,7 +23,7 @@ export default scenario;
 
 const WORKING_AT_US = 1500 * ms;
 
-/** What the opening and the sandbox share: a slider freezes worker A, and new faults begin while it works. */
+/** The opening’s shop: a slider freezes worker A, and new faults begin while it works. */
 export const printShop = {
   scenario: {
     ...scenario,

@@ -31,11 +31,5 @@ export default defineTimeline({
     { on: { type: 'timer fired', name: 'visibility' }, label: 'timeout', tone: 'waiting' },
     { on: { ...book, nth: 1 }, label: 'book', tone: 'ok' },
     { on: book, label: 'extra book', tone: 'harm', when: [run.counts('books', { atLeast: 2 })] },
-    {
-      on: { type: 'delivered', kind: 'print', nth: 2 },
-      when: [run.counts('books', 1)],
-      label: 'repeat ignored',
-      tone: 'ok',
-    },
   ],
 });

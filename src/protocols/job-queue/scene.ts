@@ -32,7 +32,8 @@ const ACTIVITIES = {
   down: 'down',
 };
 
-const MESSAGES: Record<keyof JobMessages, Token | null> = {
+/** How each message looks on the stage. */
+export const MESSAGES: Record<keyof JobMessages, Token | null> = {
   poll: null,
   job: { text: 'job', glyph: 'photo', tone: 'stored', size: 15 },
   heartbeat: { glyph: 'heart', size: 24 },
@@ -45,7 +46,7 @@ const MESSAGES: Record<keyof JobMessages, Token | null> = {
 };
 
 /** Draws a running timer as a ring. */
-function drawRing({ id, timers, status }: NodeView, name: string): Mark[] {
+export function drawRing({ id, timers, status }: NodeView, name: string): Mark[] {
   const timer = timers.find((other) => other.name === name);
   if (!timer || status !== 'running') return [];
   return [{ type: 'timer', node: id, dueAt: timer.dueAt, fullUs: timer.dueAt - timer.setAt }];

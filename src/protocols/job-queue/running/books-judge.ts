@@ -1,0 +1,163 @@
+/** Follows each order to its books. It is wrong once it has two. */
+
+import { max } from 'd3-array';
+import { getMessageKey } from '#/engine/running/message-key';
+import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
+import type { Entry, EntryOf, Micros } from '#/engine/sim';
+import { second } from '#/engine/units';
+import { describeExpiry, explainJob, isHeld, type JobState, type Run, type TrackedJob } from './explain-job';
+import { type Delivery, getJobNumber, getTimerName, MAX_JOBS } from './roles';
+
+/**
+ * `crowded-out`: before its first delivery, the queue delivered another job again, whose run had no failure.
+ * `held`: heartbeats keep it hidden, although its “print” was dropped.
+ * `ignored`: it ran to its end twice, and has one book.
+ */
+export type BookTag = Status | 'crowded-out' | 'held' | 'ignored';
+
+export interface BookFacts {
+  /** The orders with the latest books, by number. */
+  readonly printed: readonly { readonly number: number; readonly bookCount: number }[];
+  readonly extraCount: number;
+  /** The longest time from an order to its first book, among the latest few. */
+  readonly longestWaitUs: Micros;
+  /** When the oldest order without a book came. */
+  readonly waitingSinceUs: Micros | null;
+}
+
+const STATUSES: Readonly<Record<JobState, Status>> = {
+  rejected: 'error',
+  waiting: 'unsynced',
+  held: 'unsynced',
+  printed: 'right',
+  ignored: 'right',
+  doubled: 'wrong',
+};
+/** An order without a book is reported as waiting from this age on. */
+const LATE_US = 6 * second;
+/** No run of a job lasts this long, so a deleted job can then be forgotten. */
+const MAX_RUN_US = 10 * second;
+/** More deliveries than fit in the longest run. */
+const RECENT_RUNS = 10;
+const RECENT_WAITS = 3;
+
+export function createBooksJudge(report: (outcome: Outcome<BookTag>) => void): RunningJudge<BookFacts> {
+  const jobs = new Map<number, TrackedJob>();
+  const flights = new Map<string, { readonly job: TrackedJob; readonly run: Run }>();
+  /** The run that each worker has, until it deletes the job or polls again. */
+  const activeRuns = new Map<string, Run>();
+  let printed: readonly TrackedJob[] = [];
+  let waitsUs: readonly Micros[] = [];
+  let extraCount = 0;
+
+  function judge(job: TrackedJob, state: JobState, endUs: Micros): void {
+    if (job.state === state) return;
+    job.state = state;
+    const status = STATUSES[state];
+    const tags: BookTag[] = [status];
+    if (state === 'held' || state === 'ignored') tags.push(state);
+    else if (job.rival && state !== 'doubled' && !job.runs[0]?.expiry) tags.push('crowded-out');
+    const explanation = explainJob(job, state, endUs);
+    const { op: id, node, at: startUs } = job.invoked;
+    report({ id, node, startUs, endUs, status, listTags: () => tags, explain: () => explanation });
+  }
+
+  function onInvoked(invoked: EntryOf<'invoked'>): void {
+    for (const job of jobs.values()) {
+      if (invoked.at - (job.deletedAt ?? Infinity) > MAX_RUN_US) jobs.delete(job.number);
+      if (!job.state && invoked.at - job.invoked.at >= LATE_US) judge(job, 'waiting', invoked.at);
+    }
+    const number = getJobNumber(invoked.op);
+    jobs.set(number, { invoked, number, runs: [], prints: [], bookCount: 0 });
+  }
+
+  function addRun(job: TrackedJob, run: Run): void {
+    const isNeedless =
+      job.runs.length > 0 && job.runs.every((other) => !other.failure && !other.lostHeartbeat);
+    job.runs = [...job.runs.slice(1 - RECENT_RUNS), run];
+    if (!isNeedless) return;
+    for (const other of jobs.values())
+      if (other.runs.length === 0) other.rival ??= { number: job.number, run };
+  }
+
+  /** The printer has handled a request, and answers it. */
+  function onPrinted(job: TrackedJob, run: Run, at: Micros): void {
+    if (job.prints.length >= 2) return;
+    job.prints.push({ run, at });
+    if (job.prints.length === 1) waitsUs = [...waitsUs.slice(1 - RECENT_WAITS), at - job.invoked.at];
+    if (job.bookCount > 1) judge(job, 'doubled', at);
+    else judge(job, job.prints.length > 1 ? 'ignored' : 'printed', at);
+  }
+
+  function onSent(sent: EntryOf<'sent'>): void {
+    if (sent.kind === 'poll' || sent.kind === 'delete') activeRuns.delete(sent.from);
+    if (sent.kind === 'poll') return;
+    const { number, delivery } = sent.body as Delivery;
+    const job = jobs.get(number);
+    if (job && sent.kind === 'job') addRun(job, { delivery, sent, entries: [] });
+    const run = job?.runs.find((other) => other.delivery === delivery);
+    if (!job || !run) return;
+    run.entries.push(sent);
+    flights.set(getMessageKey(sent), { job, run });
+    if (sent.kind === 'printed') onPrinted(job, run, sent.at);
+  }
+
+  function onEnded(end: EntryOf<'delivered' | 'dropped'>): void {
+    const { job, run } = flights.get(getMessageKey(end)) ?? {};
+    if (!job || !run) return;
+    flights.delete(getMessageKey(end));
+    run.entries.push(end);
+    if (end.type === 'dropped') {
+      if (end.kind === 'heartbeat') run.lostHeartbeat = end;
+      else run.failure ??= end;
+    } else if (end.kind === 'delete') job.deletedAt ??= end.at;
+    else if (end.kind === 'job') activeRuns.set(end.to, run);
+  }
+
+  function onQueueTimer(entry: Extract<Entry, { name: string }>): void {
+    const job = [...jobs.values()].find(({ number }) => getTimerName(number) === entry.name);
+    const run = job?.runs.at(-1);
+    if (!job || !run) return;
+    if (entry.type === 'timer set') {
+      run.timer = entry;
+      run.lostHeartbeat = undefined;
+      if (job.bookCount === 0 && isHeld(run)) judge(job, 'held', entry.at);
+    } else {
+      run.expiry = { at: entry.at, text: describeExpiry(run) };
+      if (job.bookCount === 0) judge(job, 'waiting', entry.at);
+    }
+  }
+
+  function onBook({ value }: EntryOf<'persisted'>): void {
+    const job = jobs.get((value as Delivery).number);
+    if (!job) return;
+    if (job.bookCount++ > 0) extraCount++;
+    if (!printed.includes(job))
+      printed = [...printed.slice(1 - MAX_JOBS), job].sort((a, b) => a.number - b.number);
+  }
+
+  return {
+    onEntry(entry: Entry) {
+      if (entry.type === 'invoked') onInvoked(entry);
+      else if (entry.type === 'sent') onSent(entry);
+      else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
+      else if (entry.type === 'persisted' && entry.key === 'books') onBook(entry);
+      else if (entry.node === 'queue' && (entry.type === 'timer set' || entry.type === 'timer fired'))
+        onQueueTimer(entry);
+      else if (entry.type === 'crashed') {
+        const run = activeRuns.get(String(entry.node));
+        if (run) run.failure ??= entry;
+      } else if (entry.type === 'completed' && entry.outcome === 'failed') {
+        const job = jobs.get(getJobNumber(entry.op));
+        if (job) judge(job, 'rejected', entry.at);
+        jobs.delete(getJobNumber(entry.op));
+      }
+    },
+    getFacts: () => ({
+      printed: printed.map(({ number, bookCount }) => ({ number, bookCount })),
+      extraCount,
+      longestWaitUs: max(waitsUs) ?? 0,
+      waitingSinceUs: [...jobs.values()].find(({ bookCount }) => bookCount === 0)?.invoked.at ?? null,
+    }),
+  };
+}

@@ -1,0 +1,182 @@
+import { group, max, range, sum } from 'd3-array';
+import { expect, it } from 'vitest';
+import { createSnapshot } from '#/engine/results/snapshot';
+import type { EndlessRun } from '#/engine/running/endless-run';
+import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
+import type { Change, Design } from '#/engine/running/session';
+import {
+  type Claim,
+  checkClaims,
+  type TracedMessage,
+  traceMessages,
+} from '#/engine/running/trace-oracle.fixture';
+import type { Entry, Json } from '#/engine/sim';
+import { formatDuration } from '#/engine/text';
+import { bookSpec } from '../spec';
+import { books } from './books';
+import type { BookFacts } from './books-judge';
+import type { Delivery } from './roles';
+
+const DESIGNS: readonly Design[] = [
+  { params: {} },
+  { params: { hasHeartbeats: true } },
+  { params: { hasHeartbeats: true, isIdempotent: true } },
+];
+const FATES: Readonly<Record<string, string>> = { lost: 'got lost', cut: 'hit the cut link' };
+
+function play(...changes: Change[]) {
+  const recording = recordSession(books, DESIGNS);
+  for (const change of changes) recording.session.apply(change);
+  recording.waitGaps(14);
+  return recording;
+}
+
+const runs = [
+  ...range(10).map((seed) => playRandomly(books, DESIGNS, seed)),
+  play({ type: 'set', slider: 'work', value: 2500 }),
+  play({ type: 'set', slider: 'loss', value: 50 }),
+  play({ type: 'crash', node: 'A' }, { type: 'crash', node: 'B' }),
+].flatMap(({ session, runs: recorded }) =>
+  recorded.map((run, row) => ({ ...run, row, moment: (session.runs[row] as EndlessRun).getMoment() })),
+);
+
+const read = (value: Json) => (value ?? {}) as Delivery;
+const toNumber = (id: string) => Number(id.split('/')[1]);
+const listBooks = (trace: readonly Entry[]) =>
+  trace.filter((entry) => entry.type === 'persisted').filter(({ key }) => key === 'books');
+
+it('finds exactly the orders whose own history breaks the spec, which is of one job', () => {
+  for (const run of runs) {
+    const doubled = [...group(listBooks(run.trace), ({ value }) => read(value).number)].filter(
+      ([, history]) => {
+        const state = { view: run.moment.view, history, metrics: null };
+        const facts = bookSpec.measure(createSnapshot(books.scenario, books.module, bookSpec, state, false));
+        return bookSpec.safety?.['no book is printed twice']?.findViolation(facts, true);
+      },
+    );
+    const wrong = listFinalOutcomes(run).filter(({ status }) => status === 'wrong');
+    expect(new Set(wrong.map(({ id }) => toNumber(id)))).toEqual(new Set(doubled.map(([number]) => number)));
+    if (run.row === 2) expect(wrong).toEqual([]);
+  }
+});
+
+/** Rebuilds an order from the trace up to its outcome. */
+function readOrder(trace: readonly Entry[], number: number, nowUs: number) {
+  const all = traceMessages(trace);
+  const list = (kind: string, of = number) =>
+    all.filter(({ sent }) => sent.kind === kind && read(sent.body).number === of);
+  const listArrived = (kind: string, of = number) =>
+    list(kind, of).filter(({ fate }) => fate === 'delivered');
+  const orders = trace.filter((entry) => entry.type === 'invoked');
+  const orderedAt = Number(orders[number - 1]?.at);
+  const bookTimes = group(listBooks(trace), ({ value }) => read(value).number);
+  const count = bookTimes.get(number)?.length ?? 0;
+  const accepted = trace.flatMap((entry) =>
+    entry.type === 'completed' && entry.outcome === 'ok' ? toNumber(entry.op) : [],
+  );
+  const timers = trace.filter((entry) => 'name' in entry && entry.name === `visibility ${number}`);
+  const printers = listArrived('print').map(({ sent }) => read(sent.body).delivery);
+  const lastDelivery = list('job').length;
+  const [printer = 0] = printers;
+  const blamed = [lastDelivery, Math.max(1, printer - 1), Math.min(...printers)][printers.length] ?? 0;
+  const job = list('job')[blamed - 1];
+  const worker = job?.sent.to;
+  const expiry = timers.find(({ type, id }) => type === 'timer fired' && id > Number(job?.sent.id));
+  const timer = timers.findLast(({ type, id }) => type === 'timer set' && id < (expiry?.id ?? Infinity));
+  const isBeforeExpiry = (entry: Entry | undefined) => (entry?.id ?? Infinity) < (expiry?.id ?? Infinity);
+  const findDrop = (kind: string, fate?: string) =>
+    list(kind).findLast(
+      (message) =>
+        read(message.sent.body).delivery === blamed &&
+        message.end?.type === 'dropped' &&
+        isBeforeExpiry(message.end) &&
+        FATES[message.fate] === (fate ?? FATES[message.fate]),
+    );
+  const hasCrashed = trace.some(
+    (entry) =>
+      entry.type === 'crashed' &&
+      entry.node === worker &&
+      entry.id > Number(job?.sent.id) &&
+      isBeforeExpiry(entry),
+  );
+  const isRerunFirst = (other: number, rerun: TracedMessage | undefined = list('job', other)[1]) =>
+    rerun !== undefined &&
+    rerun.sent.at >= orderedAt &&
+    rerun.sent.id < (list('job')[0]?.sent.id ?? Infinity) &&
+    ['job', 'print', 'printed', 'delete']
+      .flatMap((kind) => list(kind, other))
+      .every(({ end }) => end?.type !== 'dropped' || end.id > rerun.sent.id);
+  const hasRival = (other: number) =>
+    list('job', other)
+      .slice(1)
+      .some((rerun) => isRerunFirst(other, rerun));
+  const isWait = (text: string) => formatDuration(nowUs - orderedAt) === text;
+  const facts: Record<string, (...groups: string[]) => unknown> = {
+    'The queue already held (\\d) jobs, which is its limit, so it rejected #N': (text) =>
+      !accepted.includes(number) &&
+      accepted.filter((other) => listArrived('delete', other).length === 0).length === Number(text),
+    'Worker (.) crashed': (name) => name === worker && (hasCrashed || job?.fate === 'receiver down'),
+    'Worker (.) was only slow': (name) =>
+      name === worker &&
+      !['job', 'print', 'printed', 'delete'].some((kind) => findDrop(kind)) &&
+      (!hasCrashed || list('delete').some(({ sent }) => isBeforeExpiry(sent))),
+    'The “(job|ok)” for (.) (got lost|hit the cut link)': (kind, name, fate) =>
+      name === worker && findDrop(kind === 'ok' ? 'printed' : kind, fate),
+    '(.)’s “?(print|delete|heartbeat)”? (got lost|hit the cut link)': (name, kind, fate) =>
+      name === worker && findDrop(kind, fate),
+    'the timeout of (\\d+ s) ran out': (text) =>
+      formatDuration(Number(expiry?.at) - Number(timer?.at)) === text,
+    '(.)’s “print” never arrived, but its heartbeats keep #N hidden from the other worker': (name) =>
+      name === worker && !expiry && Number(timer?.at) > Number(findDrop('print')?.end?.at),
+    'A worker reran #(\\d+) first, although nothing had failed': (other) => hasRival(Number(other)),
+    'After ([\\d.]+ m?s), #N has no book yet': (text) => count === 0 && isWait(text),
+    'Book #N was printed ([\\d.]+ m?s) after the order': (text) =>
+      bookTimes.get(number)?.[0]?.at === nowUs && isWait(text),
+    'The job ran again, but the printer knew the key #N': () => printers.length === 2 && count === 1,
+    'The job ran again, and printed a second book #N': () => count === 2,
+  };
+  const getOrderedAt = (other: number) => Number(orders[other - 1]?.at);
+  const unprinted = accepted.find((other) => !bookTimes.has(other));
+  return {
+    status: accepted.includes(number) ? ['unsynced', 'right', 'wrong'][count] : 'error',
+    numbers: {
+      extraCount: sum(bookTimes.values(), ({ length }) => length - 1),
+      longestWaitUs:
+        max([...bookTimes].slice(-3), ([other, [book]]) => Number(book?.at) - getOrderedAt(other)) ?? 0,
+      waitingSinceUs: unprinted ? getOrderedAt(unprinted) : null,
+    },
+    claims: Object.entries(facts).map(
+      ([source, holds]): Claim => [new RegExp(source), (...groups) => expect(holds(...groups)).toBeTruthy()],
+    ),
+  };
+}
+
+it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
+  const seen = new Set<string>();
+  const known = new Set<string>();
+  const phrases = { 'crowded-out': 'reran', held: 'heartbeats keep', ignored: 'knew the key' };
+  for (const { trace, outcomes } of runs)
+    for (const [outcome, text] of outcomes) {
+      const number = toNumber(outcome.id);
+      const { view, facts } = outcome.moment;
+      const { status, numbers, claims } = readOrder(trace.slice(0, view.entries), number, view.at);
+      checkClaims(text.replaceAll(new RegExp(`#${number}\\b`, 'g'), '#N'), claims, seen);
+      // Each tag says what one checked sentence says.
+      const tags = Object.entries(phrases).flatMap(([tag, phrase]) => (text.includes(phrase) ? tag : []));
+      expect([outcome.status, ...outcome.listTags()]).toEqual([status, status, ...tags]);
+      expect(facts as BookFacts).toMatchObject(numbers);
+      for (const [{ source }] of claims) known.add(source);
+    }
+  expect([...known].filter((source) => !seen.has(source))).toEqual([]);
+});
+
+it('says that the work crosses its limit exactly where a timeout runs out', () => {
+  const { min = 0, max: last = 0, step, describeLimit } = books.sliders.work ?? {};
+  for (const value of range(min, last + 1, step)) {
+    const { session, runs: recorded } = play({ type: 'set', slider: 'work', value });
+    const haveExpired = recorded.map(({ trace }) =>
+      trace.some(({ type, node }) => type === 'timer fired' && node === 'queue'),
+    );
+    expect(haveExpired).toEqual([describeLimit?.(session.settings.values).isCrossed, false, false]);
+  }
+});
