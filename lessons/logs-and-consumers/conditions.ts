@@ -1,4 +1,4 @@
-/** What the puzzles, the timeline and the sandbox ask about a run. */
+/** What the puzzles and the timeline ask about a run. */
 
 import { keyMoment, not, now, run, say } from '#/course/author';
 
@@ -17,7 +17,7 @@ export const overpaid = {
   reaction: shopProtests,
 } as const;
 
-export const secondBatch = { type: 'delivered', kind: 'batch', nth: 2 } as const;
+const secondBatch = { type: 'delivered', kind: 'batch', nth: 2 } as const;
 const repeatOf = (offset: number) => ({ ...paymentOf(offset), nth: 2 });
 
 const handsOutAgain = keyMoment(

@@ -97,7 +97,8 @@ function drawBroker(run: SceneRun): Mark[] {
   ];
 }
 
-function describeConsumer({ phase, position, failures, batch }: ConsumerState): string {
+/** Says in two words what a consumer is doing. */
+export function describeConsumer({ phase, position, failures, batch }: ConsumerState): string {
   if (phase === 'polling') return 'polling';
   if (phase === 'reading') return 'which offset?';
   if (phase === 'committing') return `commit ${(batch.at(-1)?.offset ?? 0) + 1}`;

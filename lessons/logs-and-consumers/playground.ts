@@ -1,0 +1,64 @@
+import { definePlayground } from '#/course/author';
+import { refunds } from '#/protocols/consumer-group/running/refunds';
+
+export default definePlayground({
+  system: refunds,
+  rows: [
+    {
+      id: 'first',
+      label: 'Commit first',
+      rule: 'A consumer commits its batch, and then sends each payment at most once.',
+      params: { commit: 'before' },
+    },
+    {
+      id: 'last',
+      label: 'Commit last',
+      rule: 'A consumer repeats each payment until it is confirmed, and then commits.',
+      params: { commit: 'after' },
+    },
+    {
+      id: 'transaction',
+      label: 'Transaction',
+      rule: 'The database pays and moves its offset together, if that is unchanged.',
+      params: { commit: 'conditional' },
+    },
+  ],
+  sliders: ['loss', 'work'],
+  meters: [
+    { type: 'gauge', gauge: 'skipped', label: 'skipped' },
+    { type: 'gauge', gauge: 'extra', label: 'extra' },
+    { type: 'gauge', gauge: 'lag', label: 'lag' },
+  ],
+  goals: [
+    {
+      id: 'skip-without-crash',
+      text: 'Make “Commit first” skip a refund that its consumer did try to pay.',
+      hint: 'Lose some messages on the way to the database.',
+      conclusion: 'After the commit, one lost payment is enough. It needs no crash.',
+      needs: [{ row: 'first', tag: 'skipped-by-drop' }],
+      solution: [{ type: 'set', slider: 'loss', value: 40 }],
+    },
+    {
+      id: 'twice-by-healing',
+      text: 'Make “Commit last” pay a refund twice by repairing something.',
+      hint: 'Cut the owner off from the database. Once the other consumer pays, heal the link.',
+      conclusion: 'The replaced consumer kept retrying, and the repair let it pay.',
+      needs: [{ row: 'last', tag: 'healed-zombie' }],
+      solution: ['A-database', 'B-database'].flatMap(
+        (link) => [4, { type: 'cut', link }, 8, { type: 'heal', link }] as const,
+      ),
+    },
+    {
+      id: 'only-with-transaction',
+      text: 'Make both other groups go wrong, while “Transaction” survives a fault.',
+      hint: 'Raise the work to 400 ms, so that batches grow. Then restart a consumer as it pays.',
+      conclusion: 'The database knows how far it got. Its price is a read before each batch.',
+      needs: [
+        { row: 'transaction', tag: 'recovered' },
+        { row: 'first', tag: 'wrong' },
+        { row: 'last', tag: 'wrong' },
+      ],
+      solution: [{ type: 'set', slider: 'work', value: 400 }, 5, { type: 'act', action: 'reboot' }],
+    },
+  ],
+});
