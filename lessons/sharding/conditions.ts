@@ -1,4 +1,4 @@
-/** What the puzzles and the sandbox ask about a run. */
+/** What the puzzles ask about a run. */
 
 import { anyOf, keyMoment, ms, not, now, run, used } from '#/course/author';
 

@@ -5,7 +5,7 @@ import scenario from '#/protocols/sharding/scenarios/sharding';
 
 export default scenario;
 
-/** The scenario of the puzzles and the sandbox. No shard joins during the run. */
+/** The scenario of the puzzles. No shard joins during the run. */
 export const puzzleScenario = {
   ...scenario,
   scene: 'compact shards',

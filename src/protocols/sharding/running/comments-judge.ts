@@ -1,0 +1,108 @@
+/** Follows each comment and each page view to its answers or its timeout. */
+
+import { getMessageKey } from '#/engine/running/message-key';
+import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
+import type { Entry, EntryOf, Micros } from '#/engine/sim';
+import { placeKey } from '../placement';
+import { isViral, VIRAL_VIDEO } from '../traffic';
+import type { Comment, ShardingParams } from '../types';
+import { explainRequest, type RequestEnd, type TrackedRequest } from './explain-request';
+import { getRequestId } from './roles';
+
+/**
+ * `neighbour`: a quiet video's comment, rejected by a queue that held comments on ★.
+ * `new-neighbour`: the same, on a shard that ★ wouldn't use with a single key.
+ * `quiet-page-failed`: a quiet video's page, which missed an answer.
+ */
+export type CommentTag = Status | 'neighbour' | 'new-neighbour' | 'quiet-page-failed';
+
+export interface CommentFacts {
+  /** Comments whose rejection reached the app. */
+  readonly rejectedCount: number;
+  readonly failedPageCount: number;
+}
+
+function getStatus({ isPage }: TrackedRequest, end: RequestEnd): Status {
+  if (end === 'timeout') return isPage ? 'error' : 'unknown';
+  return end === 'rejected' ? 'error' : 'right';
+}
+
+export function createCommentsJudge(
+  params: ShardingParams,
+  report: (outcome: Outcome<CommentTag>) => void,
+): RunningJudge<CommentFacts> {
+  const viralShard = `shard${placeKey(VIRAL_VIDEO, params.shards, params.placement)}`;
+  const requests = new Map<number, TrackedRequest>();
+  const flights = new Map<string, TrackedRequest>();
+  const queues = new Map<string, readonly TrackedRequest[]>();
+  let rejectedCount = 0;
+  let failedPageCount = 0;
+
+  function listTags(request: TrackedRequest, end: RequestEnd): CommentTag[] {
+    const { video, isPage, queue, shards } = request;
+    const tags: CommentTag[] = [getStatus(request, end)];
+    if (isViral(video)) return tags;
+    if (isPage && end === 'timeout') tags.push('quiet-page-failed');
+    if (end === 'rejected' && queue?.videos.some(isViral))
+      tags.push(shards[0] === viralShard ? 'neighbour' : 'new-neighbour');
+    return tags;
+  }
+
+  function judge(request: TrackedRequest, end: RequestEnd, endUs: Micros): void {
+    const { op: id, node, at: startUs } = request.invoked;
+    requests.delete(getRequestId(id));
+    if (end === 'rejected') rejectedCount++;
+    if (end === 'timeout' && request.isPage) failedPageCount++;
+    const tags = listTags(request, end);
+    const explain = () => explainRequest(request, end, endUs);
+    report({ id, node, startUs, endUs, status: getStatus(request, end), listTags: () => tags, explain });
+  }
+
+  function onSent(sent: EntryOf<'sent'>): void {
+    const request = requests.get((sent.body as Comment).id);
+    if (!request) return;
+    request.entries.push(sent);
+    flights.set(getMessageKey(sent), request);
+    if (sent.from === 'app') request.shards.push(sent.to);
+    else queues.set(sent.from, queues.get(sent.from)?.filter((other) => other !== request) ?? []);
+  }
+
+  function onEnded(end: EntryOf<'delivered' | 'dropped'>): void {
+    const request = flights.get(getMessageKey(end));
+    if (!request) return;
+    flights.delete(getMessageKey(end));
+    request.entries.push(end);
+    if (end.type === 'dropped') request.failure ??= end;
+    else if (end.kind === 'comment') {
+      const queue = queues.get(end.to) ?? [];
+      request.queue = { at: end.at, videos: queue.map(({ video }) => video) };
+      queues.set(end.to, [...queue, request]);
+    } else if (end.to === 'app' && ++request.answerCount === request.shards.length)
+      judge(request, end.kind as RequestEnd, end.at);
+  }
+
+  return {
+    onEntry(entry: Entry) {
+      if (entry.type === 'invoked') {
+        const [video, isPage] = [Number(entry.value), entry.f !== 'write'];
+        requests.set(getRequestId(entry.op), {
+          invoked: entry,
+          video,
+          isPage,
+          shards: [],
+          entries: [],
+          answerCount: 0,
+        });
+      } else if (entry.type === 'sent') onSent(entry);
+      else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
+      else if (entry.type === 'timer fired' && entry.node === 'app') {
+        const request = requests.get(Number(entry.name.split(' ')[1]));
+        if (request) judge(request, 'timeout', entry.at);
+      } else if (entry.type === 'crashed') {
+        for (const request of queues.get(String(entry.node)) ?? []) request.failure ??= entry;
+        queues.delete(String(entry.node));
+      }
+    },
+    getFacts: () => ({ rejectedCount, failedPageCount }),
+  };
+}
