@@ -52,7 +52,7 @@ export default definePlayground({
       id: 'only-with-transaction',
       text: 'Make both other groups go wrong, while “Transaction” survives a fault.',
       hint: 'Raise the work to 400 ms, so that batches grow. Then restart a consumer as it pays.',
-      conclusion: 'The database knows how far it got. Its price is a read before each batch.',
+      conclusion: 'The stored offset stays right, for one more read in each batch.',
       needs: [
         { row: 'transaction', tag: 'recovered' },
         { row: 'first', tag: 'wrong' },

@@ -43,7 +43,7 @@ const RECENT_WAITS = 3;
 
 export function createBooksJudge(report: (outcome: Outcome<BookTag>) => void): RunningJudge<BookFacts> {
   const jobs = new Map<number, TrackedJob>();
-  const flights = new Map<string, { readonly job: TrackedJob; readonly run: Run }>();
+  const flights = new Map<string, { readonly job: TrackedJob; readonly run: Run; readonly sent: Entry }>();
   /** The run that each worker has, until it deletes the job or polls again. */
   const activeRuns = new Map<string, Run>();
   let printed: readonly TrackedJob[] = [];
@@ -97,16 +97,15 @@ export function createBooksJudge(report: (outcome: Outcome<BookTag>) => void): R
     if (job && sent.kind === 'job') addRun(job, { delivery, sent, entries: [] });
     const run = job?.runs.find((other) => other.delivery === delivery);
     if (!job || !run) return;
-    run.entries.push(sent);
-    flights.set(getMessageKey(sent), { job, run });
+    flights.set(getMessageKey(sent), { job, run, sent });
     if (sent.kind === 'printed') onPrinted(job, run, sent.at);
   }
 
   function onEnded(end: EntryOf<'delivered' | 'dropped'>): void {
-    const { job, run } = flights.get(getMessageKey(end)) ?? {};
-    if (!job || !run) return;
+    const { job, run, sent } = flights.get(getMessageKey(end)) ?? {};
+    if (!job || !run || !sent) return;
     flights.delete(getMessageKey(end));
-    run.entries.push(end);
+    run.entries.push(sent, end);
     if (end.type === 'dropped') {
       if (end.kind === 'heartbeat') run.lostHeartbeat = end;
       else run.failure ??= end;

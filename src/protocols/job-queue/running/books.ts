@@ -103,7 +103,7 @@ export const books: RunningSystem<BookFacts, BookTag> = {
     },
     loss: createLossSlider(QUEUE_LINKS),
   },
-  crashable: { A: [34, -14], B: [34, 18] },
+  crashable: { A: [-26, 26], B: [36, -4] },
   cuttable: [QUEUE_LINKS[0], PRINTER_LINKS[0]],
   createJudge: (_design, report) => createBooksJudge(report),
 };

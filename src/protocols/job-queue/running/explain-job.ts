@@ -9,6 +9,7 @@ import { MAX_JOBS } from './roles';
 export interface Run {
   readonly delivery: number;
   readonly sent: EntryOf<'sent'>;
+  /** The sending and the end of each of its messages that has ended. */
   readonly entries: Entry[];
   /** Its first dropped message other than a heartbeat, or its worker's crash. */
   failure?: EntryOf<'dropped' | 'crashed'>;
