@@ -9,6 +9,10 @@ const cachedPrices = [10, 12].map(
       tone: price === 10 ? 'waiting' : 'stored',
     }) as const,
 );
+const bars = [
+  ...cachedPrices,
+  { from: { type: 'persisted', node: 'database' }, until: [], label: 'has $12', tone: 'stored' } as const,
+];
 const lanes = { database: 'Database', web: 'Web', cache: 'Cache', admin: 'Admin' };
 const deletion = { on: { type: 'sent', kind: 'delete' }, isDeciding: true } as const;
 const rejection = {
@@ -26,10 +30,7 @@ export default defineTimeline({
     deletion,
     ...['miss', 'query', 'row', 'set', 'hit'].map((kind) => ({ on: { type: 'sent', kind } }) as const),
   ],
-  bars: [
-    ...cachedPrices,
-    { from: { type: 'persisted', node: 'database' }, until: [], label: 'has $12', tone: 'stored' },
-  ],
+  bars,
   marks: [
     { on: { type: 'sent', kind: 'row', contains: 10, nth: 1 }, label: 'reads $10' },
     { on: { type: 'sent', kind: 'row', contains: 12, message: 1 }, label: 'reads $12' },
@@ -48,7 +49,7 @@ export const crowdTimeline = defineTimeline({
     { on: { type: 'sent', kind: 'query' }, label: '' },
     ...['miss', 'set', 'hit'].map((kind) => ({ on: { type: 'sent', kind } }) as const),
   ],
-  bars: cachedPrices,
+  bars,
   marks: [
     { on: { type: 'invoked', node: 'web', nth: 2 }, label: 'crowd comes' },
     { on: { type: 'delivered', kind: 'miss', message: 2 }, label: 'no entry', tone: 'waiting' },
