@@ -34,7 +34,7 @@ export default definePlayground({
       id: 'receipt-first',
       text: 'Get Nora her receipt first, and charge her card only afterwards.',
       hint: 'Raise the write time to 480 ms or more. A retry then arrives between the two writes.',
-      conclusion: 'This needs no crash. A key that is saved first only means “started”, not “paid”.',
+      conclusion: 'This looks fast, but a key that is saved first only means “started”, not “paid”.',
       needs: [{ row: 'key-first', tag: 'early' }],
       solution: [{ type: 'set', slider: 'work', value: 580 }],
     },
@@ -42,7 +42,7 @@ export default definePlayground({
       id: 'two-in-one-crash',
       text: 'Get Nora two free pizzas with a single crash.',
       hint: 'Raise the write time to 880 ms. When two keys are saved beside $0, crash Payments, and restart it.',
-      conclusion: 'A crash hits every payment between its writes. Slow writes mean more of them.',
+      conclusion: 'One crash hits all payments that are between their two writes.',
       needs: [{ row: 'key-first', tag: 'two-unpaid' }],
       solution: [
         { type: 'set', slider: 'work', value: 880 },

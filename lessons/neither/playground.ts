@@ -19,7 +19,7 @@ export default definePlayground({
     {
       id: 'again',
       label: 'Ask again',
-      rule: 'It waits 200 ms, and then asks once more.',
+      rule: 'With no receipt after 200 ms, it asks once more.',
       params: { sends: 'with retries' },
     },
   ],
@@ -27,13 +27,14 @@ export default definePlayground({
   meters: [
     { type: 'gauge', gauge: 'doubled', label: 'paid twice' },
     { type: 'gauge', gauge: 'unknown', label: 'unknown' },
+    { type: 'gauge', gauge: 'longest-wait', label: 'longest wait' },
   ],
   goals: [
     {
       id: 'only-waiting',
       text: 'Make “Wait longer” the only browser with a receipt and just one charge.',
       hint: 'Raise the delay a little, so that a round trip takes between 200 and 500 ms.',
-      conclusion: 'Waiting helps if a receipt is only slow. Asking again cost another $10.',
+      conclusion: 'Waiting helps if a receipt is only slow. A retry cost $10 more.',
       needs: [
         { row: 'wait', tag: 'right' },
         { row: 'once', tag: 'unknown', isSameRequest: true },
@@ -43,7 +44,7 @@ export default definePlayground({
     },
     {
       id: 'two-silences',
-      text: 'Now beat “Wait longer”: show “no answer” above both $10 and $0.',
+      text: 'Make “Wait longer” show “no answer” twice: once with $10, once with $0.',
       hint: 'Lose about half of the messages. Then wait, until both are among the four payments that you see.',
       conclusion: 'Even after a long wait, “no answer” can mean paid or not paid.',
       needs: [{ row: 'wait', tag: 'two-silences' }],
@@ -51,9 +52,9 @@ export default definePlayground({
     },
     {
       id: 'twice-in-silence',
-      text: 'Leave all three browsers with “no answer”, while one of them pays $20.',
+      text: 'Leave all three browsers with “no answer”, while one pays twice.',
       hint: 'No message has to get lost. Raise the delay, until a round trip takes longer than 500 ms.',
-      conclusion: 'Without a retry, Nora paid only once. The price: an unknown outcome, to check later.',
+      conclusion: 'A retry can end in silence too. Without the retry, Nora paid only once.',
       needs: [
         { row: 'again', tag: 'silent-twice' },
         { row: 'once', tag: 'silent-once', isSameRequest: true },

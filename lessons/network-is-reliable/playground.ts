@@ -27,7 +27,7 @@ export default definePlayground({
   meters: [
     { type: 'gauge', gauge: 'lost', label: 'lost' },
     { type: 'gauge', gauge: 'surplus', label: 'extra' },
-    { type: 'gauge', gauge: 'repeats', label: 'resent' },
+    { type: 'gauge', gauge: 'repeats', label: 'repeats' },
   ],
   goals: [
     {

@@ -28,14 +28,14 @@ export default definePlayground({
   sliders: ['loss', 'closed'],
   meters: [
     { type: 'gauge', gauge: 'mislabelled', label: 'mislabelled' },
-    { type: 'gauge', gauge: 'overdue', label: 'being resent' },
+    { type: 'gauge', gauge: 'overdue', label: 'still retrying' },
   ],
   goals: [
     {
       id: 'lucky-guess',
       text: 'Make “Guess” say “not sent”, and be right.',
-      hint: 'Cut the link, as flight mode would.',
-      conclusion: 'That was luck. It is also why a test in flight mode doesn’t find this bug.',
+      hint: 'Cut the link, so that no comment arrives.',
+      conclusion: 'That was luck. A test that only cuts the link can easily miss this bug.',
       needs: [{ row: 'guess', tag: 'silent-never' }],
       solution: [{ type: 'cut', link: 'client-server' }],
     },

@@ -57,6 +57,9 @@ type LaneMark = Explanation['marks'][number];
 
 const findWork = ({ tries }: TrackedOrder, nth: number) => tries.find(({ work }) => work?.nth === nth);
 
+/** Whether a repeat had to wait for the commit of another try. */
+const hasWaited = ({ end, reply }: Try) => reply?.sent.at !== end?.at;
+
 /** Returns how long the app had a confirmation before the work was done, or else 0. */
 export function getLeadUs(order: TrackedOrder): Micros {
   const workAt = findWork(order, 1)?.work?.entry.at ?? 0;
@@ -75,35 +78,43 @@ export function createExplainer(story: Story, { timeoutUs, deduplication, sends 
 
   function describeDrop({ end }: Flight): string | undefined {
     if (end?.type !== 'dropped') return undefined;
-    if (end.reason === 'receiver down') return `found ${server.name} down`;
+    if (end.reason === 'receiver down') return `arrived while ${server.name} was down`;
     return end.reason === 'cut' ? 'hit the cut link' : 'got lost';
   }
 
   /** Says why a try got no answer within its timeout. */
   function describeFailure(failed: Try): string {
+    const { sent, reply, crash } = failed;
     if (describeDrop(failed)) return `${nameTry(failed)} ${describeDrop(failed)}`;
-    if (failed.crash)
-      return `${server.name} crashed ${deduplication === 'with the work' ? 'before the commit' : 'between its two writes'}`;
-    const drop = failed.reply && describeDrop(failed.reply);
-    if (drop) return `the ${nouns.reply}${sends === 'once' ? '' : ` for ${nameTry(failed)}`} ${drop}`;
-    return `the round trip took longer than the timeout of ${formatDuration(timeoutUs)}`;
+    if (crash) return `${server.name} crashed between its two writes`;
+    if (!reply || !describeDrop(reply))
+      return `the round trip took longer than the timeout of ${formatDuration(timeoutUs)}`;
+    const noun = reply.sent.kind === 'confirmation' ? nouns.reply : 'refusal';
+    const owner = sends === 'once' ? '' : ` for ${nameTry(failed)}`;
+    const lateness = reply.sent.at - sent.at > timeoutUs ? ' was late and' : '';
+    return `the ${noun}${owner}${lateness} ${describeDrop(reply)}`;
   }
 
-  function listCauses(order: TrackedOrder): (string | undefined)[] {
-    const { tries, status, harm, answered, erased } = order;
-    const describeAll = (failed: readonly Try[]) => [...new Set(failed.map(describeFailure))].join(', and ');
-    if (status === 'timed-out') return [describeAll(tries)];
-    if (harm === 'extra')
-      return [
-        describeAll(tries.filter(({ work }) => work).slice(0, 1)),
-        deduplication === 'never'
-          ? `${server.name} took each copy for a new ${nouns.order}`
-          : `${nameTry(findWork(order, 2))} found no key`,
-      ];
+  /** A lost reply can't cause it if the server saves keys, because the key is saved before the reply. */
+  function listCausesOfExtra(order: TrackedOrder): string[] {
+    const [first, second] = [findWork(order, 1), findWork(order, 2)] as [Try, Try];
+    if (deduplication === 'never')
+      return [describeFailure(first), `${server.name} took each copy for a new ${nouns.order}`];
+    return (first.crash?.at ?? Infinity) <= (second.end?.at ?? 0)
+      ? [describeFailure(first), `${nameTry(second)} found no key`]
+      : [`${nameTry(second)} found no key, because ${nameTry(first)} hadn’t saved it yet`];
+  }
+
+  /** Returns the clauses of the first sentence. */
+  function listCauses(order: TrackedOrder): string[] {
+    const { tries, status, harm, answered, recognised, erased } = order;
+    const [first] = tries as [Try];
+    if (status === 'timed-out') return [...new Set(tries.map(describeFailure))];
+    if (harm === 'extra') return listCausesOfExtra(order);
     if (harm === 'unpaid') {
       const count = erased?.crash?.unpaidCount ?? 0;
-      const total = count > 1 ? `, which has left ${count} pizzas unpaid` : '';
-      return [`${erased && describeFailure(erased)}${total}`, `${nameTry(answered)} found the key`];
+      const total = count > 1 ? ` for ${count} pizzas` : '';
+      return [`${nameTry(answered)} found the key, and a crash stopped the charge${total}`];
     }
     if (harm === 'mislabelled') {
       const [posted, refused] = [nameTry(findWork(order, 1)), nameTry(answered)];
@@ -117,25 +128,34 @@ export function createExplainer(story: Story, { timeoutUs, deduplication, sends 
       return [
         `${nameTry(answered)} found the key, and its receipt came ${formatDuration(getLeadUs(order))} before the charge`,
       ];
-    return [
-      order.tryCount > 1 || status === 'pending' ? describeAll(tries.slice(0, 1)) : undefined,
-      order.recognised && `${server.name} knew the ${nouns.key} of ${nameTry(order.recognised)}`,
-    ];
+    if (erased && deduplication === 'with the work')
+      return [`${server.name} crashed before the commit, so ${nameTry(erased)} saved nothing`];
+    if (recognised && hasWaited(recognised))
+      return [`the unique index made ${nameTry(recognised)} wait for the commit`];
+    if (recognised)
+      return [
+        describeFailure(tries.find(({ keyAt }) => keyAt !== undefined) ?? first),
+        `${server.name} knew the ${nouns.key} of ${nameTry(recognised)}`,
+      ];
+    return order.tryCount > 1 || status === 'pending' ? [describeFailure(first)] : [];
   }
 
-  function describeOrder(order: TrackedOrder): string {
+  /** Returns at most two sentences: the cause, and the result. */
+  function describeOrder(order: TrackedOrder, nowUs: Micros): string {
     const { invoked, status, ending, harm, overtaker } = order;
     if (order.blockers)
       return `${capitalize(client.name)} already had ${order.blockers.length} ${nouns.order}s without an answer, which is its limit. It never sent #${order.number}.`;
-    const wait = ending ? ` after ${formatDuration(ending.at - invoked.at)}` : '';
-    const result = `${client.name} ${story.statuses[status].verb}${wait}, ${ending && harm && harm !== 'lost' ? 'but' : 'and'} ${story.describeWork(order.workCount)}`;
+    const wait = formatDuration((ending?.at ?? nowUs) - invoked.at);
+    const conjunction = ending && harm && harm !== 'lost' ? 'but' : 'and';
     const overtaking = overtaker && !harm ? story.describeOvertaking?.(overtaker.number) : undefined;
-    return [...listCauses(order), result, overtaking]
+    const work = overtaking ?? story.describeWork(order.workCount);
+    const result = `${client.name} ${story.statuses[status].verb} after ${wait}, ${conjunction} ${work}`;
+    return [listCauses(order).join(', and '), result]
       .flatMap((text) => (text ? `${capitalize(text)}.` : []))
       .join(' ');
   }
 
-  function listMarks(order: TrackedOrder): LaneMark[] {
+  function listMarks(order: TrackedOrder, nowUs: Micros): LaneMark[] {
     const { tries, status, ending, harm, overtaker, recognised, erased } = order;
     const marks: LaneMark[] = [];
     const add = (node: string, at: Micros | undefined, label: string, tone: LaneMark['tone']) =>
@@ -146,22 +166,22 @@ export function createExplainer(story: Story, { timeoutUs, deduplication, sends 
       if (deduplication !== 'with the work') add('server', keyAt, 'key', 'stored');
     }
     // A repeat that waits for a transaction is recognised at the commit, which has its mark.
-    if (recognised?.reply?.sent.at === recognised?.end?.at)
-      add('server', recognised?.end?.at, 'known', 'plain');
+    if (recognised && !hasWaited(recognised)) add('server', recognised.end?.at, 'known', 'plain');
     add('server', erased?.crash?.at, 'crash', 'fault');
     if (story.describeOvertaking && !harm) add('server', overtaker?.at, `#${overtaker?.number}`, 'plain');
     const isFalse = harm === 'mislabelled' || harm === 'unpaid';
     const tone = status === 'confirmed' ? 'ok' : 'waiting';
-    add('client', ending?.at, story.statuses[status].label, isFalse ? 'harm' : tone);
+    if (!order.blockers)
+      add('client', ending?.at ?? nowUs, story.statuses[status].label, isFalse ? 'harm' : tone);
     for (const { number, at } of order.blockers ?? []) add('client', at, `#${number}`, 'plain');
     if (order.blockers) add('client', order.invoked.at, 'rejected', 'waiting');
     return marks;
   }
 
   /** Returns the explanation of the order as it is now. Messages that are still under way get their ends later. */
-  return function explainOrder(order: TrackedOrder): () => Explanation {
-    const text = describeOrder(order);
-    const marks = listMarks(order);
+  return function explainOrder(order: TrackedOrder, nowUs: Micros): () => Explanation {
+    const text = describeOrder(order, nowUs);
+    const marks = listMarks(order, nowUs);
     const flights = order.tries.flatMap((one) => [one, one.reply ?? []].flat());
     const omitsRepeats = order.tryCount > order.tries.length;
     return () => ({

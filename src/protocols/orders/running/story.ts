@@ -39,6 +39,6 @@ export interface Story extends Pick<RunningSystem, 'gapUs' | 'statusNames' | 'sl
   /** Says how often the server has done an order's work, as a clause. */
   describeWork(count: number): string;
   drawWork(count: number, hasKey: boolean): Pick<Token, 'text' | 'glyph'>;
-  /** Says that a newer order was done first, in a story in which that matters. */
+  /** Says instead that it was done once, after a newer order, in a story in which that matters. */
   describeOvertaking?(orderNumber: number): string;
 }

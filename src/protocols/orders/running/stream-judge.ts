@@ -57,6 +57,8 @@ export interface StreamFacts {
   readonly overdueCount: number;
   /** The latest confirmations, and how long each took. */
   readonly waits: readonly { readonly at: Micros; readonly waitUs: Micros }[];
+  /** How long the app waited for each of the latest orders, until an answer came or it gave up. */
+  readonly endedWaitsUs: readonly Micros[];
 }
 
 /** An explanation draws this many first tries, and this many that did the work. */
@@ -113,6 +115,7 @@ export function createStreamJudge(
   const counts = { extra: 0, lost: 0, unpaid: 0, mislabelled: 0, unknown: 0, surplus: 0, repeats: 0 };
   let shown: readonly TrackedOrder[] = [];
   let waits: StreamFacts['waits'] = [];
+  let endedWaitsUs: readonly Micros[] = [];
   let newestDone = { number: 0, at: 0 };
 
   function show(order: TrackedOrder): void {
@@ -135,7 +138,7 @@ export function createStreamJudge(
       endUs,
       status: getStatus(order),
       listTags: () => tags,
-      explain: explainOrder(order),
+      explain: explainOrder(order, endUs),
     });
   }
 
@@ -156,6 +159,11 @@ export function createStreamJudge(
     const found = order?.tries.find((other) => other.attempt === attempt);
     if (!order || !found) throw new Error(`Try ${attempt} of #${orderNumber} isn’t under way.`);
     return [order, found];
+  }
+
+  function endWait(order: TrackedOrder, ending: Entry): void {
+    order.ending = ending;
+    endedWaitsUs = [...endedWaitsUs.slice(1 - MAX_PENDING), ending.at - order.invoked.at];
   }
 
   function onTry(order: TrackedOrder, sent: EntryOf<'sent'>, attempt: number): void {
@@ -186,7 +194,7 @@ export function createStreamJudge(
     (one.reply ?? one).end = end;
     if (one.reply && end.type === 'delivered' && order.status === 'pending') {
       order.status = end.kind === 'confirmation' ? 'confirmed' : 'wrong-address';
-      order.ending = end;
+      endWait(order, end);
       order.answered = one;
       if (order.status === 'confirmed')
         waits = [...waits.slice(1 - MAX_PENDING), { at: end.at, waitUs: end.at - order.invoked.at }];
@@ -213,7 +221,7 @@ export function createStreamJudge(
     const order = orders.get(Number(entry.name.split(' ').at(-1))) as TrackedOrder;
     if (!shouldRetry(params, order.tryCount)) {
       order.status = 'timed-out';
-      order.ending = entry;
+      endWait(order, entry);
       counts.unknown++;
       judge(order, entry.at);
     } else if (params.sends === 'until confirmed') {
@@ -276,6 +284,7 @@ export function createStreamJudge(
       })),
       counts: { ...counts },
       waits,
+      endedWaitsUs,
       overdueCount: [...orders.values()].filter(
         ({ status, tryCount }) => status === 'pending' && tryCount > 1,
       ).length,

@@ -1,4 +1,4 @@
-import { group, mean, range, sum } from 'd3-array';
+import { group, max, mean, range, sum } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import { createSnapshot } from '#/engine/results/snapshot';
 import { createEndlessSimulation, type KeptOutcome } from '#/engine/running/endless-run';
@@ -31,7 +31,7 @@ const STORIES: readonly { system: RunningSystem; designs: Params[]; scripts: Ste
   {
     system: charges,
     designs: [{}, { timeoutUs: 500_000 }, { sends: 'with retries' }],
-    scripts: [[set('loss', 50), 20]],
+    scripts: [[set('loss', 50), 20, set('delay', 300), 10]],
   },
   { system: pizzas, designs: [{}, REPEATS, KEYED], scripts: [[set('loss', 60), set('reply-loss', 60), 30]] },
   {
@@ -39,7 +39,11 @@ const STORIES: readonly { system: RunningSystem; designs: Params[]; scripts: Ste
     designs: ['after the work', 'before the work', 'with the work'].map((deduplication) => ({
       deduplication,
     })),
-    scripts: [[set('work', 880), 4.5, CRASH, 2]],
+    scripts: [
+      [set('work', 880), 4.5, CRASH, 2],
+      [set('work', 880), set('loss', 40), 10],
+      [0.3, CRASH, 1],
+    ],
   },
   {
     system: labelledComments,
@@ -76,7 +80,9 @@ type Run = (typeof runs)[number];
 const toNumber = (id: string) => Number(id.split('/')[1]);
 const toTry = (value: Json) => (Array.isArray(value) ? value.at(-1) : value) as TryId;
 const getDrop = (message?: TracedMessage) =>
-  ({ lost: 'got lost', cut: 'hit the cut link', 'receiver down': 'found SERVER down' })[message?.fate ?? ''];
+  ({ lost: 'got lost', cut: 'hit the cut link', 'receiver down': 'arrived while SERVER was down' })[
+    message?.fate ?? ''
+  ];
 
 /** Rebuilds the orders as they were after an event. What the app waits for is read from its timers. */
 function createOracle({ trace, system }: Run) {
@@ -129,7 +135,7 @@ function createOracle({ trace, system }: Run) {
     const waitUs = (timer?.at ?? 0) - (tries[0]?.request.sent.at ?? 0);
     const leadUs = status === 'confirmed' ? (works[0]?.at ?? 0) - (timer?.at ?? 0) : 0;
     const crash = tries.find((one) => one.crash)?.crash;
-    return { number, tries, works, keys, answered, status, harm, waitUs, leadUs, crash };
+    return { number, tries, works, keys, answered, status, harm, waitUs, leadUs, crash, timer };
   }
 
   return (event: number, number: number) => ({
@@ -173,7 +179,7 @@ function listTags(oracle: Oracle, { shown }: StreamFacts): string[] {
 }
 
 const TRY = '(the (?:request|order|comment)|try \\d+)';
-const DROP = '(got lost|hit the cut link|found SERVER down)';
+const DROP = '(got lost|hit the cut link|arrived while SERVER was down)';
 const TIME = '([\\d.]+ m?s)';
 
 function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
@@ -204,8 +210,13 @@ function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
     ),
     claim('it never sent #(\\d+)', (number) => tries.length === 0 && Number(number) === oracle.order.number),
     claim(
-      `the (?:receipt|“ok”|answer)(?: for (try \\d+))? ${DROP}`,
-      (name, drop) => getDrop(getTry(name)?.reply) === drop,
+      `the (receipt|“ok”|answer|refusal)(?: for (try \\d+))?( was late and)? ${DROP}`,
+      (noun, name, lateness, drop) => {
+        const { request, reply } = getTry(name) ?? {};
+        const isLate = (reply?.sent.at ?? 0) - (request?.sent.at ?? 0) > Number(params.timeoutUs);
+        const isRefusal = reply?.sent.kind === 'wrong address';
+        return getDrop(reply) === drop && isLate === !!lateness && isRefusal === (noun === 'refusal');
+      },
     ),
     claim(`(?<!for )${TRY} ${DROP}`, (name, drop) => getDrop(getTry(name)?.request) === drop),
     claim(
@@ -218,8 +229,8 @@ function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
         }),
     ),
     claim(
-      'SERVER crashed before the commit',
-      () => tries.some(({ crash, work }) => crash && !work) && params.deduplication === 'with the work',
+      `SERVER crashed before the commit, so ${TRY} saved nothing`,
+      (name) => getTry(name)?.crash && !getTry(name)?.work && params.deduplication === 'with the work',
     ),
     claim('SERVER crashed between its two writes', () =>
       tries.some(
@@ -227,26 +238,36 @@ function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
           crash && [...works, ...keys].some(({ event }) => event === request.end?.event),
       ),
     ),
-    claim('which has left (\\d) pizzas unpaid', (count) => countUnpaidWith(oracle) === Number(count)),
+    claim(
+      'a crash stopped the charge(?: for (\\d) pizzas)?',
+      (count = '1') => oracle.order.crash && harm === 'unpaid' && countUnpaidWith(oracle) === Number(count),
+    ),
+    claim(`the unique index made ${TRY} wait for the commit`, (name) => {
+      const { request, reply, work } = getTry(name) ?? {};
+      return !work && !hasKeyAt(request?.end) && reply?.sent.event === works[0]?.event;
+    }),
     claim(
       'SERVER took each copy for a new \\w+',
       () =>
         works.length > 1 &&
         works.length === tries.filter(({ request }) => request.fate === 'delivered').length,
     ),
-    claim(
-      `${TRY} found no key`,
-      (name) => getTry(name)?.work === works[1] && !hasKeyAt(getTry(name)?.request.end),
-    ),
+    claim(`${TRY} found no key(?:, because ${TRY} hadn’t saved it yet)?`, (name, slow) => {
+      const arrival = getTry(name)?.request.end;
+      const first = tries.find(({ work }) => work === works[0]);
+      const isErased = (first?.crash?.id ?? Infinity) < (arrival?.id ?? 0);
+      const hasCause = slow ? getTry(slow) === first && !isErased : isErased;
+      return getTry(name)?.work === works[1] && !hasKeyAt(arrival) && hasCause;
+    }),
     claim(`${TRY} found the key`, (name) => getTry(name) === answered && hasKeyAt(answered?.request.end)),
     claim(
       `its receipt came ${TIME} before the charge`,
       (lead) => leadUs > 0 && formatDuration(leadUs) === lead,
     ),
     claim(`SERVER knew the (?:key|id) of ${TRY}`, (name) => {
-      const { reply, work } = getTry(name) ?? {};
+      const { request, work } = getTry(name) ?? {};
       return (
-        hasKeyAt(reply?.sent) && !work && getTry(name) !== tries[toTry(keys[0]?.value ?? null).attempt - 1]
+        hasKeyAt(request?.end) && !work && getTry(name) !== tries[toTry(keys[0]?.value ?? null).attempt - 1]
       );
     }),
     claim(
@@ -257,7 +278,10 @@ function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
       `SERVER posted ${TRY}, but comments closed, and it refused ${TRY}`,
       (posted, refused) => isRefused(refused) && getOrder(posted) < 0,
     ),
-    claim('CLIENT (?:keeps trying|still says “sending”)', () => status === 'pending'),
+    claim(
+      `CLIENT (?:was still trying|still said “sending”) after ${TIME}`,
+      (wait) => status === 'pending' && formatDuration(outcome.endUs - outcome.startUs) === wait,
+    ),
     claim(`CLIENT (?:got a receipt|got an “ok”|said “sent”) after ${TIME}`, hasEnded('confirmed')),
     claim(`CLIENT (?:gave up|said “not sent”) after ${TIME}`, hasEnded('timed-out')),
     claim(`CLIENT said “refused” after ${TIME}`, hasEnded('wrong-address')),
@@ -269,7 +293,7 @@ function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
       () => works.length === 0,
     ),
     claim('friends see the comment', () => works.length === 1),
-    claim('he baked the newer #(\\d+) first', (number) => listOvertakers(oracle).includes(Number(number))),
+    claim('after the newer #(\\d+)', (number) => listOvertakers(oracle).includes(Number(number))),
   ];
 }
 
@@ -283,6 +307,10 @@ function checkFacts({ system }: Run, { orders }: Oracle, { moment, endUs }: Kept
     .filter((order) => order.status === 'confirmed' && getEnd(order).at >= endUs - 6 * system.gapUs)
     .sort((a, b) => getEnd(a).id - getEnd(b).id)
     .slice(-4);
+  const ended = orders
+    .filter(({ status }) => status !== 'pending')
+    .sort((a, b) => (a.timer?.id ?? 0) - (b.timer?.id ?? 0))
+    .slice(-4);
   const meanUs = mean(confirmed, ({ waitUs }) => waitUs);
   expect(
     Object.fromEntries(Object.entries(system.gauges).map(([id, { read }]) => [id, read(facts, endUs).value])),
@@ -295,6 +323,7 @@ function checkFacts({ system }: Run, { orders }: Oracle, { moment, endUs }: Kept
     unknown: count('status', 'timed-out'),
     repeats: sum(orders, ({ tries }) => Math.max(0, tries.length - 1)),
     overdue: orders.filter(({ status, tries }) => status === 'pending' && tries.length > 1).length,
+    'longest-wait': max(ended, ({ waitUs }) => Math.round(waitUs / 1000)) ?? null,
     wait: meanUs === undefined ? null : Math.round(meanUs / 1000),
   });
   expect(
@@ -373,6 +402,7 @@ describe('the judge of a stream of orders', () => {
           .replace(/the browser|the app|(the|your) phone/g, 'CLIENT')
           .replace(/the service|the server|\bsam\b|payments(?!,)/g, 'SERVER');
         checkClaims(text, claims, seen);
+        expect(text.split('. ').length).toBeLessThanOrEqual(2);
         for (const tag of tags) seen.add(tag);
         for (const [pattern] of claims) known.add(pattern.source);
       }

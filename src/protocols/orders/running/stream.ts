@@ -1,6 +1,6 @@
 /** An app that keeps sending orders to one server. Its designs differ in the app's retries and the server's keys. */
 
-import { mean } from 'd3-array';
+import { max, mean } from 'd3-array';
 import { asMessage } from '#/engine/contracts/selectors';
 import type { Reading, RunningSystem } from '#/engine/running/running-system';
 import { constantLatency } from '#/engine/scenario/builders';
@@ -31,16 +31,19 @@ const createTotal = (name: keyof StreamFacts['counts'], tone: Reading['tone']) =
   read: ({ counts }: StreamFacts) => readCount(counts[name], tone),
 });
 
+const readDuration = (us: number | undefined): Reading =>
+  us === undefined
+    ? { value: null, text: '–', tone: 'plain' }
+    : { value: Math.round(us / 1000), text: formatDuration(us), tone: 'plain' };
+
 /** Returns the mean wait of the latest confirmations since a time. */
-function readWait({ waits }: StreamFacts, fromUs: number): Reading {
-  const waitUs = mean(
-    waits.filter(({ at }) => at >= fromUs),
-    (wait) => wait.waitUs,
+const readWait = ({ waits }: StreamFacts, fromUs: number): Reading =>
+  readDuration(
+    mean(
+      waits.filter(({ at }) => at >= fromUs),
+      ({ waitUs }) => waitUs,
+    ),
   );
-  if (waitUs === undefined) return { value: null, text: '–', tone: 'plain' };
-  const value = Math.round(waitUs / 1000);
-  return { value, text: formatDuration(waitUs), tone: 'plain' };
-}
 
 export function createStream(story: Story): RunningSystem<StreamFacts, StreamTag> {
   const { nouns, gapUs, statusNames, sliders, playbackUsPerSecond } = story;
@@ -99,6 +102,7 @@ export function createStream(story: Story): RunningSystem<StreamFacts, StreamTag
       unknown: createTotal('unknown', 'waiting'),
       repeats: createTotal('repeats', 'plain'),
       overdue: { read: ({ overdueCount }) => readCount(overdueCount, 'waiting') },
+      'longest-wait': { read: ({ endedWaitsUs }) => readDuration(max(endedWaitsUs)) },
       wait: { read: (facts, nowUs) => readWait(facts, nowUs - WAIT_GAPS * gapUs) },
     },
     sliders,

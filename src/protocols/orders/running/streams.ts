@@ -37,7 +37,7 @@ const createDelay = (
   }),
 });
 
-const WAITING = { label: 'waiting', verb: 'keeps trying' };
+const WAITING = { label: 'waiting', verb: 'was still trying' };
 const GAVE_UP = { label: 'no answer', verb: 'gave up' };
 const REFUSED = { label: 'refused', verb: 'said “refused”' };
 
@@ -87,7 +87,7 @@ export const pizzas = createStream({
   workLabels: ['bakes', 'again'],
   describeWork: (count) => `Sam has baked ${count > 0 ? formatCount(count, 'pizza') : 'nothing'}`,
   drawWork: (count) => (count > 0 ? { text: `×${count}`, glyph: 'pizza' } : { text: 'none' }),
-  describeOvertaking: (orderNumber) => `he baked the newer #${orderNumber} first`,
+  describeOvertaking: (orderNumber) => `Sam has baked 1 pizza, after the newer #${orderNumber}`,
   statusNames: { right: 'one pizza', unknown: 'no “OK”', error: 'rejected', wrong: 'lost or extra' },
   timeoutHarm: 'lost',
   gapUs: 220 * ms,
@@ -106,7 +106,7 @@ export const keyedPayments = createStream({
   ...PAYMENT_WORDS,
   client: { label: 'Phone', name: 'the phone', caption: 'Phone', glyph: 'phone' },
   server: { label: 'Payments', name: 'Payments', caption: 'Saved', glyph: 'card' },
-  statusNames: { right: 'paid once', unknown: 'waiting', error: 'not sent', wrong: 'wrong sum' },
+  statusNames: { right: 'paid once', unknown: 'waiting', error: 'not sent', wrong: 'wrong amount' },
   gapUs: 400 * ms,
   playbackUsPerSecond: 250 * ms,
   delayUs: 90 * ms,
@@ -136,7 +136,7 @@ export const labelledComments = createStream({
   stripLabel: 'You',
   nouns: { order: 'comment', request: 'comment', reply: 'answer', key: 'key' },
   statuses: {
-    pending: { label: 'sending', verb: 'still says “sending”' },
+    pending: { label: 'sending', verb: 'still said “sending”' },
     confirmed: { label: 'sent', verb: 'said “sent”' },
     'timed-out': { label: 'not sent', verb: 'said “not sent”' },
     'wrong-address': REFUSED,
