@@ -66,6 +66,7 @@ describe.each(PLAYGROUNDS)('the playground of %s', (_, playground) => {
         for (const outcome of run.outcomes) {
           const { diagram, fromUs, toUs } = readLanes(system, run, outcome.explain());
           expect(toUs).toBeGreaterThanOrEqual(fromUs);
+          expect(diagram.arrows.filter(({ to }) => to <= fromUs)).toEqual([]);
           expect(diagram.arrows.flatMap(({ sender, receiver }) => [sender, receiver])).not.toContain(-1);
         }
     }
