@@ -1,6 +1,6 @@
 // The simulator's golden runs must have the same digests in every browser as in Node.
 
-import { GOLDEN } from '../src/engine/sim/testing/golden';
+import { GOLDEN } from '../src/engine/sim/testing/golden.fixture';
 import { expect, type Page, test } from './support/fixtures';
 import { bundleGoldenRuns } from './support/golden-bundle';
 

@@ -1,6 +1,6 @@
 // Tests in Safari's engine. The shared fixtures need a Playwright page, which WebKitGTK cannot provide.
 import { expect, test } from '@playwright/test';
-import { GOLDEN } from '../src/engine/sim/testing/golden';
+import { GOLDEN } from '../src/engine/sim/testing/golden.fixture';
 import { finishCapLesson } from './support/cap-journey';
 import { bundleGoldenRuns } from './support/golden-bundle';
 import { click, drag, expectText, reveal } from './support/portable-page';

@@ -10,7 +10,7 @@ export async function bundleGoldenRuns(): Promise<string> {
       write: false,
       minify: false,
       lib: {
-        entry: fileURLToPath(new URL('../../src/engine/sim/testing/golden.ts', import.meta.url)),
+        entry: fileURLToPath(new URL('../../src/engine/sim/testing/golden.fixture.ts', import.meta.url)),
         formats: ['iife'],
         name: 'golden',
       },

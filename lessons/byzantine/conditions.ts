@@ -1,4 +1,4 @@
-/** What the puzzles, the timeline and the sandbox ask about a run. */
+/** What the puzzles and the timeline ask about a run. */
 
 import { keyMoment, not, now, run, set } from '#/course/author';
 

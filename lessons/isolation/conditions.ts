@@ -1,4 +1,4 @@
-/** What the puzzles, the timelines and the sandbox ask about a run. */
+/** What the puzzles and the timelines ask about a run. */
 
 import { anyOf, keyMoment, now, run } from '#/course/author';
 

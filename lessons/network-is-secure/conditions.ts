@@ -1,4 +1,4 @@
-/** What the puzzles, the timeline and the sandbox ask about a run. */
+/** What the puzzles and the timeline ask about a run. */
 
 import { anyOf, keyMoment, not, now, run } from '#/course/author';
 import { ROUTER_PUBLIC_KEY } from '#/protocols/orders/scenarios/network-is-secure';
@@ -22,7 +22,7 @@ export const hasForgottenKey = [
   not(isRejected),
   run.has({ type: 'restarted', node: 'kitchen' }),
 ];
-/** The sandbox's router may begin to pose as Sam after it has passed the order on. */
+/** A router may begin to pose as Sam after it has passed the order on. */
 export const flipsBit = [
   not(now.params({ flippedBit: 0 })),
   anyOf(now.params({ attack: 'flip' }), run.inOrder(forwardedOrder, { type: 'command', verb: 'set' })),

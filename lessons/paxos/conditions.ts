@@ -1,4 +1,4 @@
-/** What the puzzles, the timeline and the sandbox share. */
+/** What the puzzles and the timeline share. */
 
 import { keyMoment, now, run } from '#/course/author';
 
@@ -8,7 +8,7 @@ export const CUSTOMERS = Object.entries({ ann: 'Ann', bob: 'Bob' });
 export const proposal = (from: string, name: string) =>
   ({ type: 'sent', kind: 'accept', from, contains: name }) as const;
 export const acceptance = (name: string) => ({ type: 'persisted', key: 'accepted', contains: name }) as const;
-export const noValueForBob = { type: 'sent', kind: 'promise', to: 'bob', contains: null } as const;
+const noValueForBob = { type: 'sent', kind: 'promise', to: 'bob', contains: null } as const;
 export const annsRejection = { type: 'sent', kind: 'rejection', contains: { n: 1, promised: 2 } } as const;
 
 export const hasSentNoName = (from: string) => run.has({ type: 'sent', kind: 'accept', from }, 0);
@@ -25,11 +25,6 @@ export const isAnsweredTooEarly = [
   run.inOrder(noValueForBob, acceptance('Ann')),
   run.inOrder(proposal('ann', 'Ann'), noValueForBob),
 ];
-export const answersTooEarly = keyMoment(
-  { after: acceptance('Ann') },
-  'Ann’s name takes the seat, but Bob was already told “no value”.',
-  run.has(noValueForBob),
-);
 export const proposesOwnName = keyMoment(
   { after: proposal('bob', 'Bob') },
   'Bob has heard “no value” twice, so he sends his own name.',

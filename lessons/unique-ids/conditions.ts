@@ -1,4 +1,4 @@
-/** What the puzzles and the sandbox share. */
+/** What the puzzles share. */
 
 import { adapt, allOf, anyOf, constantLatency, keyMoment, link, ms, not, now, run } from '#/course/author';
 import lessonScenario from './scenario';
@@ -51,10 +51,4 @@ export const shareOnlyTheTime = keyMoment(
   'Two orders share a millisecond, but their IDs still differ.',
   isTravelling('Nora', '408-1-0'),
   isTravelling('Ben', '408-2-0'),
-);
-/** Only for runs in which A goes on to refuse an order. */
-export const clockGoesBack = keyMoment(
-  { after: { type: 'clock changed' } },
-  'Checkout A’s clock jumps back, to before its last ID.',
-  isSnowflake,
 );

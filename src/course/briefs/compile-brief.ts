@@ -49,21 +49,6 @@ function toDesign(deck: Deck, arrangement: Arrangement): Design {
   return { ...deck.system, flows, promises: deck.promises.map(({ promise }) => promise) };
 }
 
-/** Returns a design that stands without its brief. Its promises leave out the calls that only the tray has. */
-export function exportBrief(deck: Deck, arrangement: Arrangement): Design {
-  const design = toDesign(deck, arrangement);
-  const calls = listCalls(design.flows.flatMap(({ steps }) => steps));
-  const isKnown = (fact: Fact) => !('effect' in fact) || calls.includes(fact.effect);
-  const promises = design.promises
-    .map((promise) => {
-      if (!('then' in promise)) return promise;
-      const then = promise.then.filter(isKnown);
-      return then.length > 0 ? { ...promise, then } : { forbid: promise.if ?? promise.then };
-    })
-    .filter((promise) => listFacts(promise).every(isKnown));
-  return { ...design, promises };
-}
-
 /**
  * Compiles a learner's design.
  * @returns The program, or what to tell the learner if a card comes before the read that it needs.

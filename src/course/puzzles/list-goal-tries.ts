@@ -15,7 +15,7 @@ import { addMoves, type FaultSpan, getMessageId, isLasting } from './live-moves'
 type DragPoint = { readonly atUs: Micros; moveTo(atUs: Micros): Try | null };
 
 /** Lists the heads of the late messages' arrows. */
-export function listHeads(
+function listHeads(
   puzzle: LiveSystem & Pick<GoalPuzzle, 'faultWindow'>,
   module: ProtocolModule,
   moves: Try,

@@ -14,7 +14,7 @@ export interface PuzzleOutcome extends Pick<OutcomeCase, 'text' | 'status' | 're
 }
 
 /** Fills in the run's facts, in a case's text and in what its person says. */
-export const formatCase = (
+const formatCase = (
   { text, when, reaction }: Pick<OutcomeCase, 'text' | 'when' | 'reaction'>,
   judge: Judge,
 ) => ({

@@ -141,7 +141,7 @@ function validateTimeline({ timeline, scenario, variant }: LiveSystem, module: P
  * Checks that a system is healthy while untouched, and that its slider exists.
  * @throws {SimulationError} If its timeline or a condition has an unknown name.
  */
-export function validateLiveSystem(
+function validateLiveSystem(
   system: LiveSystem,
   module: ProtocolModule,
   conditions: readonly Condition[],

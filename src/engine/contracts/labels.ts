@@ -6,7 +6,7 @@
 
 import { type Json, type Observation, type Params, SimulationError } from '#/engine/sim';
 
-/** Has a key for each icon of a role. `protocols/drawing-names.d.ts` adds them. */
+/** Has a key for each icon of a role. `protocols/drawing-names.d.ts` adds them. @public */
 // biome-ignore lint/suspicious/noEmptyInterface: it is extended by declaration merging.
 export interface Icons {}
 export type IconName = keyof Icons;

@@ -5,10 +5,10 @@ import { expect, it } from 'vitest';
 import type { Command } from './faults/command';
 import type { Protocol, Role } from './protocol';
 import { Simulation } from './runtime/simulation';
-import { GOLDEN, goldenDigests } from './testing/golden';
-import { ring, ringConfig } from './testing/ring-protocol';
-import { formatEntry } from './testing/scripted-run';
-import { shop, shopConfig } from './testing/shop-protocol';
+import { GOLDEN, goldenDigests } from './testing/golden.fixture';
+import { ring, ringConfig } from './testing/ring-protocol.fixture';
+import { formatEntry } from './testing/scripted-run.fixture';
+import { shop, shopConfig } from './testing/shop-protocol.fixture';
 import { nodeId } from './values';
 
 it('every golden run has its expected digest', () => {

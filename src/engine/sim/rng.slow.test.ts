@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bernoulli, draw, hashStreamName, Purpose, scaleToRange } from './rng';
 import { Simulation } from './runtime/simulation';
-import { scriptedProtocol } from './testing/scripted-protocol';
-import { type ScriptedCall, scriptedConfig } from './testing/scripted-run';
+import { scriptedProtocol } from './testing/scripted-protocol.fixture';
+import { type ScriptedCall, scriptedConfig } from './testing/scripted-run.fixture';
 import type { Entry } from './trace/entry';
 
 // Property tests are slow on a busy machine.

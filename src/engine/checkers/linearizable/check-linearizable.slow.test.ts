@@ -6,7 +6,7 @@ import { type ObjectName, objectNames } from '../names';
 import { getSequentialObject, type State } from '../object-specs';
 import { type History, type HistoryOperation, isOpen } from '../operation-history';
 import { type HistoryShape, nonEmptyInitialValues, randomHistory } from '../random-histories.fixture';
-import { bruteForceLinearizable, precedes } from './brute-force';
+import { bruteForceLinearizable, precedes } from './brute-force.fixture';
 import { checkLinearizable } from './check-linearizable';
 
 const MAX_HISTORIES = 2_500;

@@ -9,7 +9,7 @@ import {
   nonEmptyInitialValues,
   randomHistory,
 } from '../random-histories.fixture';
-import { bruteForceLinearizable } from './brute-force';
+import { bruteForceLinearizable } from './brute-force.fixture';
 import { checkLinearizable } from './check-linearizable';
 import { DependencyGraph } from './dependency-graph';
 

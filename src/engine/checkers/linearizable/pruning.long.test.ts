@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { History, HistoryOperation } from '../operation-history';
 import { appendHistory, randomHistory } from '../random-histories.fixture';
-import { bruteForceLinearizable } from './brute-force';
+import { bruteForceLinearizable } from './brute-force.fixture';
 import { checkLinearizable } from './check-linearizable';
 
 /** Builds a history of `lostCount` open writes, two completed writes and one read. */

@@ -4,7 +4,7 @@ import { getConditions, implications } from '../lattice';
 import { checkLinearizable } from '../linearizable/check-linearizable';
 import { type ModelName, modelNames } from '../names';
 import type { History } from '../operation-history';
-import { bruteForceCheckers, bruteForceSequential } from './brute-force';
+import { bruteForceCheckers, bruteForceSequential } from './brute-force.fixture';
 import { getVerdict } from './check-execution';
 import { definitions } from './check-weak-model';
 import { createExecution } from './execution';

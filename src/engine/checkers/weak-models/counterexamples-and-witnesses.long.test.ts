@@ -4,7 +4,7 @@ import { type ModelName, modelNames, type ObjectName, objectNames } from '../nam
 import { getSequentialObject, jsonEquals } from '../object-specs';
 import { type History, type HistoryOperation, isOpen } from '../operation-history';
 import { randomHistory } from '../random-histories.fixture';
-import { bruteForceCheckers, bruteForceSequential } from './brute-force';
+import { bruteForceCheckers, bruteForceSequential } from './brute-force.fixture';
 import { checkWeakModel } from './check-weak-model';
 import { createExecution } from './execution';
 import { InterleavingSearch } from './interleaving-search';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Simulation } from '../runtime/simulation';
-import { a, b, c, createCall, createScriptedRun } from '../testing/scripted-run';
+import { a, b, c, createCall, createScriptedRun } from '../testing/scripted-run.fixture';
 import type { Command, CommandOf, Verb } from './command';
 import { describeCommand, formatFaultBar, getCommandRole, getEndCommand, listRepairs } from './fault-table';
 import { type CommandNames, formatTarget } from './wording';

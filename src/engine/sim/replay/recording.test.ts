@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../faults/command';
-import { scriptedProtocol } from '../testing/scripted-protocol';
-import { a, b, type ScriptedCall, scriptedConfig } from '../testing/scripted-run';
+import { scriptedProtocol } from '../testing/scripted-protocol.fixture';
+import { a, b, type ScriptedCall, scriptedConfig } from '../testing/scripted-run.fixture';
 import { Recording } from './recording';
 
 const calls: ScriptedCall[] = [0, 20_000, 40_000].map((at) => [at, 'a', ['send', 'b', 'ping']]);

@@ -5,10 +5,10 @@ import { expect, it } from 'vitest';
 import type { SimulationConfig } from '../config';
 import type { Protocol, Role } from '../protocol';
 import { Simulation } from '../runtime/simulation';
-import { type Intervention, selectCommand, selectTime } from '../testing/interventions';
-import { ring, ringConfig } from '../testing/ring-protocol';
+import { type Intervention, selectCommand, selectTime } from '../testing/interventions.fixture';
+import { ring, ringConfig } from '../testing/ring-protocol.fixture';
 import { getCaseCount } from '../testing/sample.fixture';
-import { shop, shopConfig } from '../testing/shop-protocol';
+import { shop, shopConfig } from '../testing/shop-protocol.fixture';
 import { Checkpoints } from './checkpoints';
 import { Recording } from './recording';
 

@@ -5,10 +5,10 @@ import { expect, it } from 'vitest';
 import type { SimulationConfig } from '../config';
 import type { Protocol, Role } from '../protocol';
 import type { RunInput } from '../replay/recording';
-import { applyInterventions, type Intervention } from '../testing/interventions';
-import { ring, ringConfig } from '../testing/ring-protocol';
+import { applyInterventions, type Intervention } from '../testing/interventions.fixture';
+import { ring, ringConfig } from '../testing/ring-protocol.fixture';
 import { getCaseCount } from '../testing/sample.fixture';
-import { shop, shopConfig } from '../testing/shop-protocol';
+import { shop, shopConfig } from '../testing/shop-protocol.fixture';
 import { Simulation } from './simulation';
 
 // Property tests are slow on a busy machine.

@@ -6,8 +6,8 @@ import {
   createScriptedRun,
   formatEntries,
   type ScriptedCall,
-} from '../testing/scripted-run';
-import { shop, shopConfig } from '../testing/shop-protocol';
+} from '../testing/scripted-run.fixture';
+import { shop, shopConfig } from '../testing/shop-protocol.fixture';
 import type { Entry, Outcome } from '../trace/entry';
 import { extractOperations } from '../trace/operations';
 import { findMatch } from '../trace/pattern';

@@ -11,7 +11,7 @@ import {
   wallAt,
 } from '../clocks/physical-clock';
 import type { Command } from '../faults/command';
-import { b, createScriptedRun, formatEntries, type ScriptedCall } from '../testing/scripted-run';
+import { b, createScriptedRun, formatEntries, type ScriptedCall } from '../testing/scripted-run.fixture';
 
 const clockCommand = (at: number, settings: object) => ({
   at,

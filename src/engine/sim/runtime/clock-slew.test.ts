@@ -9,14 +9,14 @@ import {
   wallAt,
 } from '../clocks/physical-clock';
 import type { Command } from '../faults/command';
-import { scriptedProtocol } from '../testing/scripted-protocol';
+import { scriptedProtocol } from '../testing/scripted-protocol.fixture';
 import {
   b,
   createScriptedRun,
   formatEntries,
   type ScriptedCall,
   scriptedConfig,
-} from '../testing/scripted-run';
+} from '../testing/scripted-run.fixture';
 import { UntimedSimulation } from '../untimed/untimed-simulation';
 
 const clockCommand = (settings: object): Command => ({ verb: 'clock', node: b, ...settings }) as Command;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../faults/command';
 import type { Protocol } from '../protocol';
-import { scriptedProtocol } from '../testing/scripted-protocol';
+import { scriptedProtocol } from '../testing/scripted-protocol.fixture';
 import {
   b,
   createScriptedRun,
@@ -9,7 +9,7 @@ import {
   type ScriptedCall,
   type ScriptedOptions,
   scriptedConfig,
-} from '../testing/scripted-run';
+} from '../testing/scripted-run.fixture';
 import type { Entry } from '../trace/entry';
 import { Simulation } from './simulation';
 

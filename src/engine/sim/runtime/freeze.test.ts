@@ -3,8 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import { SimulationError } from '../errors';
 import type { Context, Protocol } from '../protocol';
-import { ring, ringConfig } from '../testing/ring-protocol';
-import { shop, shopConfig } from '../testing/shop-protocol';
+import { ring, ringConfig } from '../testing/ring-protocol.fixture';
+import { shop, shopConfig } from '../testing/shop-protocol.fixture';
 import { type Json, nodeId } from '../values';
 import { Simulation } from './simulation';
 

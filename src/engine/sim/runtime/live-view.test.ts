@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { shop, shopConfig } from '../testing/shop-protocol';
+import { shop, shopConfig } from '../testing/shop-protocol.fixture';
 import { createLiveView } from './live-view';
 import { Simulation } from './simulation';
 

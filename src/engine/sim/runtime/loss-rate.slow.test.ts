@@ -3,11 +3,11 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { SimulationConfig } from '../config';
-import { ring, ringConfig } from '../testing/ring-protocol';
+import { ring, ringConfig } from '../testing/ring-protocol.fixture';
 import { getCaseCount } from '../testing/sample.fixture';
-import { scriptedProtocol } from '../testing/scripted-protocol';
-import { type ScriptedCall, scriptedConfig } from '../testing/scripted-run';
-import { shop, shopConfig } from '../testing/shop-protocol';
+import { scriptedProtocol } from '../testing/scripted-protocol.fixture';
+import { type ScriptedCall, scriptedConfig } from '../testing/scripted-run.fixture';
+import { shop, shopConfig } from '../testing/shop-protocol.fixture';
 import type { Entry } from '../trace/entry';
 import { Simulation } from './simulation';
 

@@ -5,9 +5,9 @@
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { applyInterventions, type Intervention } from '../testing/interventions';
-import { ring, ringConfig } from '../testing/ring-protocol';
-import { shop, shopConfig } from '../testing/shop-protocol';
+import { applyInterventions, type Intervention } from '../testing/interventions.fixture';
+import { ring, ringConfig } from '../testing/ring-protocol.fixture';
+import { shop, shopConfig } from '../testing/shop-protocol.fixture';
 import { isBalanced, type MessageLedger } from '../view';
 import { computeLedger } from './create-view';
 import { Simulation } from './simulation';

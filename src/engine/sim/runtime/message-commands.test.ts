@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Command, MessageRef } from '../faults/command';
-import { a, b, createScriptedRun, formatEntries, type ScriptedCall } from '../testing/scripted-run';
+import { a, b, createScriptedRun, formatEntries, type ScriptedCall } from '../testing/scripted-run.fixture';
 
 const hi: MessageRef = { from: a, to: b, kind: 'hi', nth: 1 };
 const singleSend: ScriptedCall[] = [[0, 'a', ['send', 'b', 'hi']]];

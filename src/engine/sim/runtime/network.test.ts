@@ -8,7 +8,7 @@ import {
   formatEntries,
   type ScriptedCall,
   type ScriptedOptions,
-} from '../testing/scripted-run';
+} from '../testing/scripted-run.fixture';
 
 const getDeliveryLines = (calls: readonly ScriptedCall[], setup: ScriptedOptions = {}) =>
   formatEntries(createScriptedRun(calls, setup).run().trace, 'delivered', 'dropped', 'duplicated');

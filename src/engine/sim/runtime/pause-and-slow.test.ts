@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { a, b, createScriptedRun, formatEntries, type ScriptedCall } from '../testing/scripted-run';
+import { a, b, createScriptedRun, formatEntries, type ScriptedCall } from '../testing/scripted-run.fixture';
 
 const pause = (at: number) => ({ at, command: { verb: 'pause', node: b } }) as const;
 const resume = (at: number) => ({ at, command: { verb: 'resume', node: b } }) as const;

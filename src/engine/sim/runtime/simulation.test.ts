@@ -5,7 +5,7 @@ import type { SimulationConfig } from '../config';
 import { SimulationError } from '../errors';
 import type { LinkRules } from '../faults/command';
 import type { Protocol } from '../protocol';
-import { scriptedProtocol } from '../testing/scripted-protocol';
+import { scriptedProtocol } from '../testing/scripted-protocol.fixture';
 import {
   a,
   b,
@@ -14,7 +14,7 @@ import {
   formatEntries,
   type ScriptedCall,
   scriptedConfig,
-} from '../testing/scripted-run';
+} from '../testing/scripted-run.fixture';
 import { nodeId } from '../values';
 import { Simulation } from './simulation';
 

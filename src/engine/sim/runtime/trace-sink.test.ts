@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { shop, shopConfig } from '../testing/shop-protocol';
+import { shop, shopConfig } from '../testing/shop-protocol.fixture';
 import type { Entry } from '../trace/entry';
 import { Simulation } from './simulation';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ScriptItem } from '../config';
 import type { Command } from '../faults/command';
-import { a, b, c, createScriptedRun, formatEntries } from '../testing/scripted-run';
+import { a, b, c, createScriptedRun, formatEntries } from '../testing/scripted-run.fixture';
 
 const [ab, ac] = [
   { from: a, to: b },

@@ -3,9 +3,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Simulation } from '../runtime/simulation';
-import { applyInterventions, INTERVENTION_VERBS } from './interventions';
-import { ring, ringConfig } from './ring-protocol';
-import { shop, shopConfig } from './shop-protocol';
+import { applyInterventions, INTERVENTION_VERBS } from './interventions.fixture';
+import { ring, ringConfig } from './ring-protocol.fixture';
+import { shop, shopConfig } from './shop-protocol.fixture';
 
 // Property tests are slow on a busy machine.
 const interventions = fc.array(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { a, b, createScriptedRun } from '../testing/scripted-run';
+import { a, b, createScriptedRun } from '../testing/scripted-run.fixture';
 import { findPredecessors } from './causality';
 import type { Entry } from './entry';
 

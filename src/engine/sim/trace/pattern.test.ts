@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createScriptedRun } from '../testing/scripted-run';
+import { createScriptedRun } from '../testing/scripted-run.fixture';
 import { countMatches, findMatch, matchesPattern } from './pattern';
 
 describe('patterns', () => {

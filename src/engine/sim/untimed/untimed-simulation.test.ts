@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Budgets, SimulationConfig } from '../config';
 import type { Protocol } from '../protocol';
-import { scriptedProtocol } from '../testing/scripted-protocol';
-import { a, b, type ScriptedCall, scriptedConfig } from '../testing/scripted-run';
-import { shop, shopConfig } from '../testing/shop-protocol';
+import { scriptedProtocol } from '../testing/scripted-protocol.fixture';
+import { a, b, type ScriptedCall, scriptedConfig } from '../testing/scripted-run.fixture';
+import { shop, shopConfig } from '../testing/shop-protocol.fixture';
 import { type Choice, UntimedSimulation } from './untimed-simulation';
 
 const NO_FAULTS: Budgets = { maxLost: 0, maxDuplicated: 0, maxCrashes: 0 };

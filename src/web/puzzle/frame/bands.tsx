@@ -33,7 +33,7 @@ const BandVerdict = ({ result }: Pick<BandProps, 'result'>) =>
   );
 
 /** Put before a band, it reserves the room of the band and the sentence, so that a verdict doesn't resize the stage. */
-export const BandSizer = ({
+const BandSizer = ({
   puzzle,
   label,
   children,

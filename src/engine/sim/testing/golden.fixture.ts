@@ -9,11 +9,11 @@ import type { Protocol } from '../protocol';
 import { Simulation } from '../runtime/simulation';
 import { formatDigest } from '../trace/digest';
 import { UntimedSimulation } from '../untimed/untimed-simulation';
-import { applyInterventions, type Intervention } from './interventions';
-import { ring, ringConfig } from './ring-protocol';
-import { scriptedProtocol } from './scripted-protocol';
-import { type ScriptedCall, scriptedConfig } from './scripted-run';
-import { shop, shopConfig } from './shop-protocol';
+import { applyInterventions, type Intervention } from './interventions.fixture';
+import { ring, ringConfig } from './ring-protocol.fixture';
+import { scriptedProtocol } from './scripted-protocol.fixture';
+import { type ScriptedCall, scriptedConfig } from './scripted-run.fixture';
+import { shop, shopConfig } from './shop-protocol.fixture';
 
 /** The expected digests. Changing one means that share links and lessons replay differently. */
 export const GOLDEN: Readonly<Record<string, string>> = {

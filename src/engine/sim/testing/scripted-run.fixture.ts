@@ -6,7 +6,7 @@ import type { SimulationOptions } from '../runtime/core';
 import { Simulation } from '../runtime/simulation';
 import type { Entry, EntryType } from '../trace/entry';
 import { type Json, nodeId } from '../values';
-import { type Action, scriptedProtocol } from './scripted-protocol';
+import { type Action, scriptedProtocol } from './scripted-protocol.fixture';
 
 export const [a, b, c] = [nodeId('a'), nodeId('b'), nodeId('c')];
 
