@@ -13,7 +13,7 @@ export default definePlayground({
     {
       id: 'wait',
       label: 'Wait',
-      rule: 'A server stamps a write with its hybrid clock, and hides it for the commit wait.',
+      rule: 'Hybrid, but a server hides each write during the commit wait.',
       params: { timestamps: 'hybrid' },
       ownSliders: ['wait'],
     },
@@ -46,7 +46,7 @@ export default definePlayground({
       id: 'order-without-cancellation',
       text: 'Make “Ask T” save an order but not its cancellation, while “Wait” saves both.',
       hint: 'Each server needs T for its own write. Cut only the link from B to T.',
-      conclusion: 'T orders writes, but without its answer a server can’t save.',
+      conclusion: 'Without an answer from T, a server can’t save any write.',
       needs: [
         { row: 'server', tag: 'only-ordered' },
         { row: 'wait', tag: 'cancelled', isSameRequest: true },
@@ -57,7 +57,7 @@ export default definePlayground({
       id: 'cover-bad-clocks',
       text: 'Set the clock error to 40 ms or more. Make “Wait” safe, however fast the bank is.',
       hint: 'One clock is fast and the other slow, so the wait must cover both errors.',
-      conclusion: 'The order holds, but each save now waits for 80 ms or more.',
+      conclusion: 'The cancellation wins, but each save takes 80 ms or more.',
       needs: [{ row: 'wait', tag: 'covered' }],
       solution: [
         { type: 'set', slider: 'error', value: 40 },

@@ -26,19 +26,20 @@ export default definePlayground({
   sliders: ['skew', 'delay'],
   meters: [
     { type: 'wrong', label: 'broken' },
-    { type: 'gauge', gauge: 'error', label: 'off real time' },
+    { type: 'gauge', gauge: 'error', label: 'time error' },
     { type: 'gauge', gauge: 'rejected', label: 'rejected' },
   ],
   goals: [
     {
       id: 'hide-a-wrong-clock',
-      text: 'Set Payment’s clock 100 ms wrong or more, but keep “Wall clock” fine.',
+      text: 'Set Payment’s clock 100 ms wrong or more. Get a fine order in “Wall clock”.',
       hint: 'A backup breaks only if the clock’s error exceeds the time that a message takes. Raise the delay.',
-      conclusion: 'A slow network can hide a wrong clock, until it gets faster.',
+      conclusion: 'The clock is still wrong. Only the slow network hides it.',
       needs: [{ row: 'wall', tag: 'hidden-error' }],
       solution: [
-        { type: 'set', slider: 'skew', value: -100 },
         { type: 'set', slider: 'delay', value: 120 },
+        1,
+        { type: 'set', slider: 'skew', value: -100 },
       ],
     },
     {
@@ -53,7 +54,7 @@ export default definePlayground({
       id: 'reject-the-true-time',
       text: 'The limit stops fast clocks. Make it reject a timestamp that is exactly right.',
       hint: 'A server can compare a timestamp only with its own clock. Make Payment’s clock very slow.',
-      conclusion: 'No backup breaks, but the limit can blame the wrong clock.',
+      conclusion: 'No backup breaks, but one slow clock stops good orders.',
       needs: [{ row: 'limit', tag: 'true-time-rejected' }],
       solution: [{ type: 'set', slider: 'skew', value: -400 }],
     },

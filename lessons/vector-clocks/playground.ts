@@ -7,7 +7,7 @@ export default definePlayground({
     {
       id: 'number',
       label: 'One number',
-      rule: 'The highest number wins. In a tie, Cem beats Bob, and Bob beats Ann.',
+      rule: 'The highest number wins. In a tie, Cem beats Bob, who beats Ann.',
       params: { merge: 'last writer wins' },
     },
     {
@@ -41,7 +41,7 @@ export default definePlayground({
       id: 'three-siblings',
       text: 'With “Vectors”, how many plans can pile up on a phone? Get three.',
       hint: 'Cut all three links until everybody has chosen. Then press “Repair all”.',
-      conclusion: 'Three is the most: each writer’s new plan dominates its older ones.',
+      conclusion: 'Three is the most: at most one plan per writer survives.',
       needs: [{ row: 'vectors', tag: 'three-plans' }],
       solution: [
         { type: 'cut', link: 'A-B' },

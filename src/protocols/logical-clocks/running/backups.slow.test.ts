@@ -30,9 +30,16 @@ corrected.waitGaps(3);
 corrected.session.apply({ type: 'set', slider: 'skew', value: 0 });
 corrected.waitGaps(4);
 
-const runs = [corrected, ...range(50).map((seed) => playRandomly(backups, DESIGNS, seed))].flatMap((play) =>
-  play.runs.map((run, row) => ({ ...run, row })),
-);
+/** A “ready” pulls Shop ahead, but by less than an order takes. */
+const slightlyAhead = recordSession(backups, DESIGNS);
+slightlyAhead.session.apply({ type: 'set', slider: 'skew', value: 200 });
+slightlyAhead.waitGaps(4);
+
+const runs = [
+  corrected,
+  slightlyAhead,
+  ...range(50).map((seed) => playRandomly(backups, DESIGNS, seed)),
+].flatMap((play) => play.runs.map((run, row) => ({ ...run, row })));
 
 const readLines = (trace: readonly Entry[]) =>
   trace.flatMap((entry) => {
@@ -113,7 +120,15 @@ function createOracle(trace: readonly Entry[], maxOffsetUs: number) {
           .filter((message) => Number(message.end?.id) < first.id)
           .map(({ sent }) => (sent.body as { time: { l: number } }).time.l);
         expect([Math.max(...brought), first.l]).toEqual([parseStamp(time).l, parseStamp(time).l]);
+        // It explains a gap in the backup only if that time is too late for the backup.
+        expect(late[0] ?? first).toBe(first);
       }),
+      claim('A “ready” had pulled Shop ahead too', () =>
+        expect([first.l > first.local, late.includes(first)]).toEqual([true, false]),
+      ),
+      claim('The order was paid, but never baked', () =>
+        expect([isRejected, last.text]).toEqual([true, 'paid']),
+      ),
       claim(`(\\w+) had already seen the time ${STAMP}, and a hybrid clock never goes back`, (name, time) => {
         const line = findLine(name);
         expect(line?.l).toBe(parseStamp(time).l);
@@ -149,7 +164,7 @@ function createOracle(trace: readonly Entry[], maxOffsetUs: number) {
         ),
       ),
     ];
-    return { tags, claims, errorMs, isRejected, endUs: end?.at };
+    return { tags, claims, errorMs: own.length < 3 ? null : errorMs, isRejected, endUs: end?.at };
   };
 }
 

@@ -47,8 +47,9 @@ function describeSkew({ skew = 0, delay = 0 }: SliderValues) {
   return { text: `The error ${isCrossed ? 'exceeds' : 'is within'} the delay${limit}.`, isCrossed };
 }
 
+/** An unfinished order has no reading, or a shop that rejects every order would seem to keep the best time. */
 function readError({ order }: BackupFacts): Reading {
-  if (!order) return { value: null, text: '–', tone: 'plain' };
+  if (!order || order.drop || order.rejection) return { value: null, text: '–', tone: 'plain' };
   const us = getErrorUs(order);
   return { value: us / ms, text: `${us / ms} ms`, tone: us > 0 ? 'waiting' : 'plain' };
 }

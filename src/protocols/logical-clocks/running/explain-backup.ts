@@ -1,4 +1,4 @@
-/** Explains what a backup makes of an order's timestamps, in at most two sentences. */
+/** Explains what a backup makes of an order's timestamps, in at most three sentences. */
 
 import type { Explanation } from '#/engine/running/running-system';
 import type { EntryOf, Micros } from '#/engine/sim';
@@ -28,6 +28,7 @@ function explainRejection({ steps }: StampedOrder, { to, local, at }: EntryOf<'d
   return [
     `${name} rejected the timestamp ${formatStamp(time)}, which was ${formatDuration(time.l - local)} ahead of its own clock.`,
     local < at ? `${formatOffset(to, local - at)}.` : `${name}’s clock was right.`,
+    ...(to === 'kitchen' ? ['The order was paid, but never baked.'] : []),
   ];
 }
 
@@ -45,9 +46,16 @@ function explainComplete(order: StampedOrder): string[] {
   const { steps } = order;
   const leftOut = listLeftOut(order);
   const future = steps.find(({ time, at }) => time.l > at);
-  if (leftOut.length > 0 && future) {
+  const [firstLeftOut] = leftOut;
+  if (firstLeftOut) {
     const missing = leftOut.length === steps.length ? 'the whole order' : formatList(leftOut.map(quote));
-    return [`${formatBackup(order)}, when the pizza was baked, lacks ${missing}.`, explainFutureTime(future)];
+    // Shop's time can be ahead and still be in the backup. It is then not why the later steps are left out.
+    const isShopAheadToo = future?.step === 0 && future !== firstLeftOut;
+    return [
+      `${formatBackup(order)}, when the pizza was baked, lacks ${missing}.`,
+      explainFutureTime(firstLeftOut),
+      ...(isShopAheadToo ? ['A “ready” had pulled Shop ahead too.'] : []),
+    ];
   }
   const opening = 'No step is stamped before its cause, so no backup can break this order.';
   const counted = steps.find(({ time }) => time.c > 0);

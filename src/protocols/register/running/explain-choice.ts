@@ -75,10 +75,10 @@ export function explainChoice(choice: Choice, status: Status, endUs: Micros, par
   const isDefeat = comparison === choice.defeat;
   const plans = [choice.plan, ...(comparison?.rivals.slice(0, isDefeat ? 1 : undefined) ?? [])];
   const phones = plans.map(({ turn }): string => getChooser(turn).phone);
-  // The updates between the rivals show why neither had seen the other's plan.
+  // The updates between the rivals show why neither had seen the other's plan, and the rest how the plans met.
   const updates = plans
     .flatMap((plan) => plan.updates)
-    .filter(({ sent }) => !comparison || phones.includes(sent.to));
+    .filter(({ sent }) => !comparison || phones.includes(sent.to) || sent.to === comparison.phone);
   const marks: Explanation['marks'][number][] = plans.map((plan) => ({
     node: getChooser(plan.turn).phone,
     at: plan.at,
@@ -87,7 +87,7 @@ export function explainChoice(choice: Choice, status: Status, endUs: Micros, par
   }));
   if (comparison) {
     const label = isDefeat ? `drops ${getDish(choice.plan)}` : `keeps ${plans.length} plans`;
-    updates.push(comparison.update);
+    if (!updates.includes(comparison.update)) updates.push(comparison.update);
     marks.push({
       node: comparison.phone,
       at: comparison.at,
