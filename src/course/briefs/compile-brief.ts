@@ -1,8 +1,7 @@
 import { compileDesign } from '#/engine/designs/compile-design';
 import { UnreadItemError } from '#/engine/designs/compile-flow';
 import type { Program, Step } from '#/engine/designs/program';
-import { listFacts } from '#/engine/designs/promises';
-import type { Card, Design, Fact } from '#/engine/designs/schema';
+import type { Card, Design } from '#/engine/designs/schema';
 import type { BriefFlow, Deck } from '../schema/puzzle';
 import { type Arrangement, BEGIN, COMMIT, getCard } from './arrangement';
 
