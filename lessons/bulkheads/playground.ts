@@ -7,7 +7,7 @@ export default definePlayground({
     {
       id: 'timeout',
       label: 'Timeout',
-      rule: 'All 6 workers are shared. A worker waits up to 3 s for Reviews.',
+      rule: 'All 6 workers are shared. A worker waits up to 3.6 s for Reviews.',
       params: { layout: 'shared', lookupTimeoutUs: TIMEOUT_US },
     },
     {
@@ -19,7 +19,7 @@ export default definePlayground({
     {
       id: 'both',
       label: 'Both',
-      rule: 'Orders and reviews have 3 workers each. A worker waits up to 3 s for Reviews.',
+      rule: 'Orders and reviews have 3 workers each. A worker waits up to 3.6 s for Reviews.',
       params: { layout: 'split', lookupTimeoutUs: TIMEOUT_US },
     },
   ],
@@ -43,18 +43,18 @@ export default definePlayground({
     {
       id: 'timeout-costs-a-review',
       text: 'Make the timeout do harm: let “Both” give up on a slow review, while “Bulkhead” shows one.',
-      hint: 'Make Reviews a little slower than the timeout of 3 s.',
+      hint: 'Make Reviews a little slower than the timeout of 3.6 s.',
       conclusion: 'A timeout can’t tell slow from lost, so it also ends calls that would have worked.',
       needs: [
         { row: 'both', tag: 'too slow' },
         { row: 'bulkhead', node: 'readers', tag: 'right' },
       ],
-      solution: [{ type: 'set', slider: 'time', value: 3400 }],
+      solution: [{ type: 'set', slider: 'time', value: 3700 }],
     },
     {
       id: 'orders-for-reviews',
       text: 'Find a case where “Timeout” shows a review that “Both” rejects, but fails an order that “Both” serves.',
-      hint: 'Make Reviews slow, but keep it just under the timeout of 3 s.',
+      hint: 'Make Reviews slow, but keep it just under the timeout of 3.6 s.',
       conclusion: 'The wall saves the orders. Its price: reviews fail while a worker for orders is idle.',
       needs: [
         { row: 'both', node: 'readers', tag: 'beside idle' },
@@ -62,7 +62,7 @@ export default definePlayground({
         { row: 'timeout', node: 'customers', tag: 'full' },
         { row: 'both', node: 'customers', tag: 'right' },
       ],
-      solution: [{ type: 'set', slider: 'time', value: 2900 }],
+      solution: [{ type: 'set', slider: 'time', value: 3200 }],
     },
   ],
 });

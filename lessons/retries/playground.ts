@@ -7,7 +7,7 @@ export default definePlayground({
     {
       id: 'fixed',
       label: 'Fixed',
-      rule: 'After each failed call, a phone waits exactly 1 s.',
+      rule: 'After each failed call, a phone waits exactly 1 s. The cap doesn’t apply.',
       params: { backoff: 'fixed', backoffBaseUs: second },
     },
     {
@@ -26,17 +26,17 @@ export default definePlayground({
   sliders: ['cap', 'first'],
   meters: [
     { type: 'gauge', gauge: 'rejected', label: 'rejected' },
-    { type: 'gauge', gauge: 'calls', label: 'sent' },
-    { type: 'gauge', gauge: 'outage', label: 'last outage' },
+    { type: 'gauge', gauge: 'calls', label: 'calls' },
+    { type: 'gauge', gauge: 'outage', label: 'reconnect time' },
   ],
   goals: [
     {
-      id: 'wave-despite-jitter',
-      text: 'The “Jitter” phones retry at random times. Make all 20 hit their service at the same moment anyway.',
-      hint: 'Press “Drop all phones”. A phone waits only after a call has failed.',
-      conclusion: 'Jitter between retries can’t spread the first calls. They need jitter of their own.',
-      needs: [{ row: 'jitter', tag: 'wave' }],
-      solution: [{ type: 'act', action: 'drop' }],
+      id: 'flood-without-a-crash',
+      text: 'Flood the service of “Fixed” with calls, without crashing or restarting it.',
+      hint: 'Cut the link for about 2 s, and then heal it.',
+      conclusion: 'A network fault is enough. Phones that lose their link together return as a crowd.',
+      needs: [{ row: 'fixed', tag: 'no crash' }],
+      solution: [{ type: 'cut', link: 'phones-service' }, 2, { type: 'heal', link: 'phones-service' }],
     },
     {
       id: 'cap-the-jitter',
@@ -52,13 +52,13 @@ export default definePlayground({
     {
       id: 'return-without-a-flood',
       text: 'Find an outage that floods “Fixed”, but after which all “Jitter” phones return without one rejected call.',
-      hint: 'A longer outage is gentler. Crash the service, and restart it after about 6 s.',
-      conclusion: 'Random waits spread the crowd. The price: phones wait although the service has room.',
+      hint: 'A longer outage is gentler. Crash the service, and restart it after about 5 s.',
+      conclusion: 'Random waits spread the crowd. The price: a phone may wait as long as the cap.',
       needs: [
         { row: 'jitter', tag: 'calm return' },
         { row: 'fixed', tag: 'was flooded', isSameRequest: true },
       ],
-      solution: [{ type: 'crash', node: 'service' }, 6, { type: 'restart', node: 'service' }],
+      solution: [{ type: 'crash', node: 'service' }, 5, { type: 'restart', node: 'service' }],
     },
   ],
 });

@@ -14,13 +14,13 @@ export default definePlayground({
     {
       id: 'deadline',
       label: 'Deadline',
-      rule: 'Each request carries its deadline. The database skips one that has no time left.',
+      rule: 'The database counts down a request’s 1 s from its arrival, and skips it if no time is left.',
       params: { propagatesDeadline: true, minRemainingUs: 0 },
     },
     {
       id: 'margin',
       label: 'Margin',
-      rule: 'Each request carries its deadline. The database skips one that has at most 500 ms left.',
+      rule: 'The database counts down a request’s 1 s from its arrival, and skips it with 500 ms or less left.',
       params: { propagatesDeadline: true, minRemainingUs: MARGIN_US },
     },
   ],
@@ -28,7 +28,7 @@ export default definePlayground({
   meters: [
     { type: 'gauge', gauge: 'wasted', label: 'wasted' },
     { type: 'answered', label: 'served' },
-    { type: 'gauge', gauge: 'rejected', label: 'rejected' },
+    { type: 'gauge', gauge: 'skipped', label: 'skipped' },
   ],
   goals: [
     {

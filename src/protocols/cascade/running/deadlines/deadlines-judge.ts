@@ -32,8 +32,8 @@ export interface DeadlinesFacts {
   readonly status: Status;
   /** The requests that the database finished, but whose users left without the answer. */
   readonly wastedCount: number;
-  /** The requests that the database skipped, or had no room for. */
-  readonly rejectedCount: number;
+  /** The requests that the database skipped, because they had too little time left. */
+  readonly skippedCount: number;
 }
 
 function listCauses(query: Query): DeadlinesTag[] {
@@ -60,7 +60,7 @@ export function createDeadlinesJudge(
   let held: Query[] = [];
   let invokedId = '';
   let work = { us: 0, sinceUs: 0 };
-  let counts = { status: 'right' as Status, wastedCount: 0, rejectedCount: 0 };
+  let counts = { status: 'right' as Status, wastedCount: 0, skippedCount: 0 };
 
   function endQuery(query: Query, status: Status, endUs: Micros): void {
     counts = { ...counts, status };
@@ -108,10 +108,10 @@ export function createDeadlinesJudge(
     query.reply = message;
     held = held.filter((other) => other !== query);
     countWaste(query);
-    if (kind === 'answer') return;
-    counts = { ...counts, rejectedCount: counts.rejectedCount + 1 };
     // Only a full queue rejects a request as it arrives.
-    if (query.request.end?.event !== sent.event) takeTurn(query, sent.at);
+    if (kind === 'answer' || query.request.end?.event === sent.event) return;
+    counts = { ...counts, skippedCount: counts.skippedCount + 1 };
+    takeTurn(query, sent.at);
   }
 
   function onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {

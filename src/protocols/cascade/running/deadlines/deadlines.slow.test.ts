@@ -245,12 +245,12 @@ describe('the judge of a database', () => {
           tags: outcome.listTags().slice(1),
           held: facts.held,
           wasted: deadlines.gauges.wasted?.read(facts, outcome.endUs).value,
-          rejected: deadlines.gauges.rejected?.read(facts, outcome.endUs).value,
+          skipped: deadlines.gauges.skipped?.read(facts, outcome.endUs).value,
         }).toEqual({
           tags: listCauses(query),
           held: listHeld(queries, index).map(({ call, left }) => ({ call, hasLeft: hasHappened(left) })),
           wasted: replied.filter(({ isAnswered, left }) => isAnswered && hasHappened(left)).length,
-          rejected: replied.filter(({ isAnswered }) => !isAnswered).length,
+          skipped: replied.filter(({ isAnswered, isFull }) => !isAnswered && !isFull).length,
         });
         const gapEnd = trace.findLast(({ at }) => at <= outcome.endUs + deadlines.gapUs);
         checkClaims(firstText, listClaims(queries, query, [index, Number(gapEnd?.event)], params), seen);

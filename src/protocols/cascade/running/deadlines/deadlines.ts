@@ -46,7 +46,7 @@ export const deadlines: RunningSystem<DeadlinesFacts, DeadlinesTag> = {
   actions: {},
   gauges: {
     wasted: { isTotal: true, read: ({ wastedCount }) => readCount(wastedCount, 'failed') },
-    rejected: { isTotal: true, read: ({ rejectedCount }) => readCount(rejectedCount, 'waiting') },
+    skipped: { isTotal: true, read: ({ skippedCount }) => readCount(skippedCount, 'waiting') },
   },
   sliders: {
     work: {

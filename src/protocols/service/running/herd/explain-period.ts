@@ -94,8 +94,9 @@ function explainOffline({ calls }: Period, { atUs, phones }: Ending): Explanatio
     ({ request }) => describeFate(request),
   );
   const traffic = fates.map(([fate, count]) => `${formatCount(count, 'call')} ${fate}`).join(', and ');
+  const share = waiting.length < offline.length ? `${waiting.length} of them ` : '';
   const cause = longest
-    ? `${waiting.length} of them in a wait of ${waiting.length > 1 ? 'up to ' : ''}${formatDuration(longest.wait.durationUs)}`
+    ? `${share}in a wait of ${waiting.length > 1 ? 'up to ' : ''}${formatDuration(longest.wait.durationUs)}`
     : 'still waiting for a reply';
   const example = (longest ?? offline[0])?.call;
   return {
@@ -112,7 +113,7 @@ function explainOffline({ calls }: Period, { atUs, phones }: Ending): Explanatio
 function explainReturn({ fromUs, toUs, isFlooded }: Outage, call: Call): Explanation {
   const wait = call.wait ? `, after a wait of ${formatDuration(call.wait.durationUs)}` : '';
   return {
-    text: `The last phone came back${wait}. The outage took ${formatDuration(Number(toUs) - fromUs)}, and the service rejected ${isFlooded ? 'some calls' : 'no call'}.`,
+    text: `The last phone came back${wait}. Reconnecting all phones took ${formatDuration(Number(toUs) - fromUs)}, and the service rejected ${isFlooded ? 'some calls' : 'no call'}.`,
     ...drawCalls([call]),
     marks: [
       ...(call.wait ? [markWait(call.wait)] : []),

@@ -4,6 +4,7 @@ import { range } from 'd3-array';
 import { asMessage } from '#/engine/contracts/selectors';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { EntryOf, Micros, Params } from '#/engine/sim';
+import { second } from '#/engine/units';
 import { getCallId } from '../../live-scores';
 import type { ServiceMessages } from '../../types';
 import { createMessageLog } from '../message-log';
@@ -24,11 +25,11 @@ import {
 export const CHART_LENGTH = 16;
 
 /**
- * `wave`: the first calls of all phones arrived at one moment. `low cap`: a retry was rejected whose wait was capped
- * below the time that the service needs for all phones. Of the latest outage, `was flooded`: a call was rejected, and
- * `calm return`: all phones were offline, and the last came back in this second, without any rejection.
+ * `no crash`: a call was rejected in an outage that no crash had caused or met. `low cap`: a retry was rejected whose
+ * wait was capped below the time that the service needs for all phones. Of the latest outage, `was flooded`: a call was
+ * rejected, and `calm return`: all phones were offline, and the last came back in this second, without any rejection.
  */
-export type HerdTag = Status | 'wave' | 'low cap' | 'was flooded' | 'calm return';
+export type HerdTag = Status | 'no crash' | 'low cap' | 'was flooded' | 'calm return';
 
 /** The calls of one second, by what they met. */
 export type CallCounts = Readonly<Record<'accepted' | 'rejected' | 'dropped', number>>;
@@ -45,6 +46,9 @@ export interface HerdFacts {
   readonly chart: readonly CallCounts[];
 }
 
+/** Connected phones have noticed a crash by then. */
+const NOTICE_US = 2 * second;
+
 const NO_CALLS: CallCounts = { accepted: 0, rejected: 0, dropped: 0 };
 
 function getStatus({ calls, scores }: Period, phones: readonly Phone[]): Status {
@@ -52,13 +56,9 @@ function getStatus({ calls, scores }: Period, phones: readonly Phone[]): Status 
   return scores.some(hasArrived) && phones.every(({ mode }) => mode === 'online') ? 'right' : 'error';
 }
 
-function listCauses({ calls, startUs }: Period, outage: Outage | null): HerdTag[] {
-  const first = calls.filter(({ isRetry, request }) => !isRetry && hasArrived(request));
+function listCauses({ calls, startUs }: Period, outage: Outage | null, crashUs: Micros): HerdTag[] {
   const causes: [HerdTag, unknown][] = [
-    [
-      'wave',
-      first.filter(({ request }) => request.end?.at === first[0]?.request.end?.at).length === PHONE_COUNT,
-    ],
+    ['no crash', calls.some(isRejected) && crashUs + NOTICE_US < Number(outage?.fromUs)],
     [
       'low cap',
       calls.some(
@@ -81,6 +81,7 @@ export function createHerdJudge(
   const latestCalls = new Map<string, Call>();
   let lastAnswered: Call | undefined;
   let period: Period | null = null;
+  let crashUs = -Infinity;
   let capUs = Number(params.backoffCapUs);
   let facts: HerdFacts = {
     phones: range(PHONE_COUNT).map(() => 'online'),
@@ -112,7 +113,7 @@ export function createHerdJudge(
   function endPeriod(ended: Period, endUs: Micros): void {
     const endPhones = [...phones.values()];
     const status = getStatus(ended, endPhones);
-    const tags = [status, ...listCauses(ended, facts.outage)];
+    const tags = [status, ...listCauses(ended, facts.outage, crashUs)];
     const { outage } = facts;
     const lastCall = lastAnswered;
     report({
@@ -177,8 +178,10 @@ export function createHerdJudge(
       if (entry.type === 'sent') onSent(entry);
       else if (entry.type === 'delivered' || entry.type === 'dropped') onMessageEnd(entry);
       else if (entry.type === 'timer set') onTimerSet(entry);
-      else if (entry.type === 'crashed') facts = { ...facts, isDown: true, heldCount: 0 };
-      else if (entry.type === 'restarted') facts = { ...facts, isDown: false };
+      else if (entry.type === 'crashed') {
+        crashUs = entry.at;
+        facts = { ...facts, isDown: true, heldCount: 0 };
+      } else if (entry.type === 'restarted') facts = { ...facts, isDown: false };
       else if (entry.type === 'command' && entry.command.verb === 'set') {
         if (entry.command.param === 'backoffCapUs') capUs = Number(entry.command.value);
       } else if (entry.type === 'invoked') {

@@ -35,8 +35,18 @@ function playOutage(seconds: number, settings: Record<string, number> = {}) {
   return recording;
 }
 
+function playCut(seconds: number) {
+  const recording = recordSession(herd, DESIGNS);
+  recording.session.apply({ type: 'cut', link: 'phones-service' });
+  recording.waitGaps(seconds);
+  recording.session.apply({ type: 'heal', link: 'phones-service' });
+  recording.waitGaps(24);
+  return recording;
+}
+
 const plays = [
   ...range(20).map((seed) => playRandomly(herd, DESIGNS, seed)),
+  playCut(2),
   playOutage(6),
   playOutage(0, { cap: 500 }),
 ];
@@ -163,9 +173,9 @@ function rebuildSecond(read: ReturnType<typeof readTrace>, { id }: KeptOutcome) 
     ],
     [/(\d+) phones? (?:was|were) offline/, (count) => expect(offline).toHaveLength(Number(count))],
     [
-      new RegExp(`(\\d+) of them in a wait of (?:up to )?${TIME}`),
+      new RegExp(`(?:(\\d+) of them )?in a wait of (?:up to )?${TIME}`),
       (count, time) => [
-        expect(waiting).toHaveLength(Number(count)),
+        expect(waiting).toHaveLength(Number(count ?? offline.length)),
         expectTime(
           time,
           max(waiting, ({ waitUs }) => waitUs),
@@ -190,7 +200,7 @@ function rebuildSecond(read: ReturnType<typeof readTrace>, { id }: KeptOutcome) 
       (time = '0 ms') => [expect(hasReturned).toBe(true), expectTime(time, lastCall?.wait?.delayUs ?? 0)],
     ],
     [
-      new RegExp(`The outage took ${TIME}`),
+      new RegExp(`Reconnecting all phones took ${TIME}`),
       (time) => expectTime(time, Number(outage?.to?.entry.at) - Number(outage?.from.at)),
     ],
     [/the service rejected (some calls|no call)/, (what) => expect(what === 'some calls').toBe(isFlooded)],
@@ -200,7 +210,9 @@ function rebuildSecond(read: ReturnType<typeof readTrace>, { id }: KeptOutcome) 
     right: rejected.length === 0 && hasScore && offline.length === 0,
     error: rejected.length === 0 && (!hasScore || offline.length > 0),
     wrong: rejected.length > 0,
-    wave: moments.some((wave) => wave.filter(({ attempt }) => attempt === 1).length === 20),
+    'no crash':
+      rejected.length > 0 &&
+      !read.crashes.some((crash) => crash.id < to.id && crash.at >= Number(outage?.from.at) - 2 * second),
     'low cap': rejected.some(({ attempt, capUs }) => attempt > 1 && Number(capUs) < 2 * second),
     'was flooded': isFlooded,
     'calm return': hasReturned && outage?.peak === 20 && !isFlooded,
@@ -243,7 +255,7 @@ describe('the judge of a herd', () => {
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
     const seen = new Set<string>();
-    const known = new Set(['wave', 'low cap', 'was flooded', 'calm return']);
+    const known = new Set(['no crash', 'low cap', 'was flooded', 'calm return']);
     for (const { trace, outcomes } of plays.flatMap(({ runs }) => runs)) {
       const read = readTrace(trace);
       for (const [outcome, text] of outcomes) {

@@ -123,7 +123,16 @@ export const herd: RunningSystem<HerdFacts, HerdTag> = {
       format: (seconds) => `${seconds} s`,
       getCommands: (seconds) => [{ verb: 'set', param: 'firstCallJitterUs', value: seconds * second }],
     },
-    loss: createLossSlider([LINK]),
+    // Messages that leave together are lost together, so this is no share of the calls.
+    loss: {
+      ...createLossSlider([LINK]),
+      label: 'Link downtime',
+      max: 50,
+      describeLimit: ({ loss = 0 }) => ({
+        text: 'A failing link loses whole waves, so luck affects the rows.',
+        isCrossed: loss > 0,
+      }),
+    },
   },
   crashable: { service: [0, 52] },
   cuttable: [LINK],

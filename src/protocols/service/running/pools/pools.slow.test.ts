@@ -1,7 +1,7 @@
 import { cross, group, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import { createSnapshot } from '#/engine/results/snapshot';
-import { listFinalOutcomes, playRandomly } from '#/engine/running/random-play.fixture';
+import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
 import {
   type Claim,
   checkClaims,
@@ -22,8 +22,19 @@ const DESIGNS = [
   { params: { layout: 'split', lookupTimeoutUs: TIMEOUT_US } },
 ];
 const TIME = '([\\d.]+\\sm?s)';
+
+/** Crashes Reviews while it works on calls, which random plays seldom do. */
+function playCrashDuringCalls() {
+  const recording = recordSession(pools, DESIGNS);
+  recording.session.apply({ type: 'set', slider: 'time', value: 2200 });
+  recording.waitGaps(4);
+  recording.session.apply({ type: 'crash', node: 'reviews' });
+  recording.waitGaps(14);
+  return recording;
+}
+
 const runs = cross(
-  range(40).map((seed) => playRandomly(pools, DESIGNS, seed)),
+  [...range(40).map((seed) => playRandomly(pools, DESIGNS, seed)), playCrashDuringCalls()],
   DESIGNS.entries(),
   ({ session, runs: recorded }, [row, { params }]) => ({
     ...(recorded[row] ?? expect.unreachable()),
@@ -222,6 +233,21 @@ it('never rejects an order behind a bulkhead, but does without one', () => {
   );
   expect(new Set(rejecting.map(({ params }) => params.layout))).toEqual(new Set(['shared']));
 });
+
+it.each([2700, 3200, 3700, 4200])(
+  'rejects only the excess from a shared pool, of both kinds, at %i ms',
+  (time) => {
+    const { session, runs: recorded, waitGaps } = recordSession(pools, DESIGNS);
+    session.apply({ type: 'set', slider: 'time', value: time });
+    waitGaps(120);
+    const outcomes = [...(recorded[0]?.outcomes.keys() ?? [])].slice(-180);
+    const neededCount = 2 * (Math.min(time * 1000, TIMEOUT_US) / 1e6 + 0.7);
+    for (const visits of group(outcomes, ({ node }) => node).values()) {
+      const admitted = visits.filter((visit) => !visit.listTags().includes('full'));
+      expect(admitted.length / visits.length).toBeCloseTo(6 / neededCount, 1);
+    }
+  },
+);
 
 it('says that a limit is crossed exactly where a visit isn’t served', () =>
   checkLimit(pools, DESIGNS, 'time'));

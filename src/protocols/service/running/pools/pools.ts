@@ -17,7 +17,7 @@ import { createPoolsJudge, type PoolsFacts, type PoolsTag } from './pools-judge'
 import { poolsScene } from './pools-scene';
 
 /** The timeout that a design can have for its calls to Reviews. */
-export const TIMEOUT_US = 3 * second;
+export const TIMEOUT_US = 3600 * ms;
 
 const GAP_US = 500 * ms;
 const TRIP_US = 300 * ms;
@@ -31,10 +31,10 @@ const MESSAGE_NAMES: Readonly<Record<string, string>> = {
 };
 
 const describeLimit: Slider['describeLimit'] = ({ time = 0 }) => {
-  const neededCount = Math.ceil((time * ms) / GAP_US);
+  const neededCount = (time * ms) / GAP_US;
   const timeout = formatDuration(TIMEOUT_US);
   return {
-    text: `Reviews need ${neededCount} workers, and ${time * ms > TIMEOUT_US ? `miss the ${timeout} timeout` : 'orders need 2'}.`,
+    text: `Reviews need ${neededCount} workers, and ${time * ms > TIMEOUT_US ? `miss the ${timeout} timeout` : `orders need ${ORDER_WORK_US / GAP_US}`}.`,
     isCrossed: neededCount > REVIEW_WORKERS,
   };
 };
@@ -82,14 +82,14 @@ export const pools: RunningSystem<PoolsFacts, PoolsTag> = {
   actions: {},
   gauges: {},
   sliders: {
-    // Like an order's work, each value frees a worker just before a visitor arrives. Otherwise the orders' share would
-    // follow the rhythm of the regular traffic, and could rise as Reviews gets slower.
+    // Each value, like the timeout, frees a worker just before an order arrives, and an order frees one just before a
+    // visitor arrives. In any other rhythm, one kind of the regular traffic would take every shared worker.
     time: {
       label: 'Reviews replies in',
-      min: 900,
-      max: 3900,
+      min: 700,
+      max: 4200,
       step: 500,
-      defaultValue: 900,
+      defaultValue: 700,
       format: (timeMs) => formatDuration(timeMs * ms),
       getCommands: (timeMs) => [
         { verb: 'set', param: 'heavyFactor', value: (timeMs * ms - 2 * TRIP_US) / ORDER_WORK_US },
