@@ -33,7 +33,7 @@ export default definePlayground({
   meters: [
     { type: 'gauge', gauge: 'wait', label: 'wait' },
     { type: 'gauge', gauge: 'late', label: 'over 1 s' },
-    { type: 'gauge', gauge: 'requests', label: 'sent per menu' },
+    { type: 'gauge', gauge: 'requests', label: 'sent last time' },
   ],
   goals: [
     {
@@ -48,7 +48,7 @@ export default definePlayground({
       id: 'needless-hedge',
       text: 'Make “Hedged” ask twice for a menu, and gain nothing by it.',
       hint: 'It asks again after 200 ms. Move Nora away, until a normal answer takes longer than that.',
-      conclusion: 'If the hedge timer is too short, even healthy requests are sent twice.',
+      conclusion: 'If the timer is too short, healthy requests go out twice.',
       needs: [{ row: 'hedged', tag: 'needless-hedge' }],
       solution: [{ type: 'set', slider: 'distance', value: 17_000 }],
     },

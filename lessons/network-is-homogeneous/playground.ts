@@ -47,9 +47,9 @@ export default definePlayground({
     },
     {
       id: 'keep-up',
-      text: 'Slow the ferry’s answers to 1 s, with no false alarm in “With margin”.',
+      text: 'Slow the ferry’s answers to 1 s, with none too late for “With margin”.',
       hint: 'Raise the delay in steps, with a few orders after each. After a false alarm, go back to 200 ms first.',
-      conclusion: 'The timeout kept up. The price: noticing a crash takes over 1 s.',
+      conclusion: 'It kept up, but the ferry needs over 1 s to notice a crash.',
       needs: [
         { row: 'margin', tag: 'kept-up', node: 'ferry' },
         { row: 'fixed', tag: 'wrong', isSameRequest: true },

@@ -31,10 +31,10 @@ export default definePlayground({
   goals: [
     {
       id: 'nothing-to-save',
-      text: 'Make “Poll + 304” send three new pages in a row, and no 304.',
-      hint: 'Let the courier report at least as often as the phone polls.',
-      conclusion: '304 saves nothing if there is news for every poll.',
-      needs: [{ row: 'conditional', tag: 'run-of-news' }],
+      text: 'Make “Poll + 304” send only whole pages, and no 304, for 12 s.',
+      hint: 'Let the courier report more often than the phone polls.',
+      conclusion: '304 saves nothing if every poll needs a newer page.',
+      needs: [{ row: 'conditional', tag: 'only-pages' }],
       solution: [
         { type: 'set', slider: 'reports', value: 2 },
         { type: 'set', slider: 'poll', value: 3 },
@@ -44,7 +44,7 @@ export default definePlayground({
       id: 'same-page-three-times',
       text: 'Make “Poll + 304” deliver the same page to Nora three times.',
       hint: 'Raise Nora’s delay, so that her phone polls again before its answer is back.',
-      conclusion: 'Until the phone has the new page, its polls keep fetching that page.',
+      conclusion: 'Polls keep fetching a page until the phone has it.',
       needs: [{ row: 'conditional', tag: 'repeated' }],
       solution: [{ type: 'set', slider: 'delay', value: 1600 }],
     },

@@ -8,6 +8,9 @@ import { second } from '#/engine/units';
 /** The pizza burns this long after it is done. */
 export const TOO_OLD_US = 10 * second;
 
+/** If a picture has been on the screen for this long, its explanation says why no newer one has come. */
+const STILL_US = 2 * second;
+
 export interface Picture {
   readonly invoked: EntryOf<'invoked'>;
   readonly number: number;
@@ -31,6 +34,9 @@ const markTaken = ({ invoked, number }: Picture): LaneMark => ({
 /** Returns how long a picture that has been sent was in the buffer. */
 export const getBufferedUs = ({ invoked, sent }: Picture): Micros => Number(sent?.at) - invoked.at;
 
+/** Returns how long a picture that has arrived was on the link. */
+export const getTravelUs = ({ sent, end }: Picture): Micros => Number(end?.at) - Number(sent?.at);
+
 function describeLoss({ number, end }: Picture): string {
   const reason = end?.type === 'dropped' && end.reason;
   if (reason === 'receiver down') return `#${number} found the tablet down.`;
@@ -40,16 +46,24 @@ function describeLoss({ number, end }: Picture): string {
 /**
  * @param shown The picture on the tablet.
  * @param lost The latest picture that has failed on the link since then.
+ * @param next The oldest picture that is on the link.
  */
-export function explainView(shown: Picture, lost: Picture | null, atUs: Micros): () => Explanation {
+export function explainView(
+  shown: Picture,
+  lost: Picture | null,
+  next: Picture | null,
+  atUs: Micros,
+): () => Explanation {
   const ageUs = atUs - shown.invoked.at;
+  const shownUs = atUs - Number(shown.end?.at);
   const parts = [
     [getBufferedUs(shown), 'in the buffer'],
-    [Number(shown.end?.at) - Number(shown.sent?.at), 'on the link'],
-    [atUs - Number(shown.end?.at), 'on the screen'],
+    [getTravelUs(shown), 'on the link'],
+    [shownUs, 'on the screen'],
   ] as const;
   const split = formatList(parts.flatMap(([us, place]) => (us > 0 ? `${formatDuration(us)} ${place}` : [])));
   const text = `Sam sees #${shown.number} (${shown.bytes / 1000} kB). It is ${formatDuration(ageUs)} old: ${split}.`;
+  const delay = next && shownUs >= STILL_US ? ` #${next.number} is still on the link.` : '';
   const look: LaneMark = {
     node: 'tablet',
     at: atUs,
@@ -57,7 +71,7 @@ export function explainView(shown: Picture, lost: Picture | null, atUs: Micros):
     tone: ageUs < TOO_OLD_US ? 'ok' : 'harm',
   };
   return () => ({
-    text: lost ? `${text} ${describeLoss(lost)}` : text,
+    text: lost ? `${text} ${describeLoss(lost)}` : text + delay,
     entries: listEntries(shown, lost),
     marks: [markTaken(shown), look],
   });
@@ -76,9 +90,13 @@ export const explainBlank = (isDown: boolean, lost: Picture | null, atUs: Micros
 export function explainAdmission(picture: Picture, aheadCount: number): () => Explanation {
   const text =
     aheadCount === 0
-      ? `The link was free, so #${picture.number} didn’t have to wait.`
+      ? `No picture was ahead of #${picture.number}, so it left at once.`
       : `#${picture.number} joined the buffer, with ${formatCount(aheadCount, 'picture')} to be sent before it.`;
-  return () => ({ text, entries: listEntries(picture), marks: [markTaken(picture)] });
+  return () => ({
+    text: picture.end?.type === 'dropped' ? `${text} Then ${describeLoss(picture)}` : text,
+    entries: listEntries(picture),
+    marks: [markTaken(picture)],
+  });
 }
 
 /**

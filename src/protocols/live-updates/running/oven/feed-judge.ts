@@ -11,21 +11,20 @@ import {
   explainDrop,
   explainView,
   getBufferedUs,
+  getTravelUs,
   type Picture,
   TOO_OLD_US,
 } from './explain-feed';
 
-/** A picture counts as small up to this size, and its wait in the buffer as long from this time on. */
+/** A picture counts as small up to this size, and its time in the buffer or on the link as long from this time on. */
 const SMALL_BYTES = 75_000;
 const LONG_WAIT_US = 5 * second;
-/** The age counts as steady after this many equal readings. */
-const STEADY_COUNT = 3;
 
 /**
- * Of what Sam sees. `queued`: too old, after a long wait in the buffer. `small`: also small. `steady`: also of a steady
- * age, while the camera sends exactly what the link carries. `skipped`: recent, and the picture before it was dropped.
+ * Of what Sam sees. `queued`: too old, after a long wait in the buffer. `small`: also small. `slow-to-send`: too old,
+ * after a long time on the link, which has lost nothing since. `skipped`: recent, and the picture before it was dropped.
  */
-export type FeedTag = Status | 'queued' | 'small' | 'steady' | 'skipped';
+export type FeedTag = Status | 'queued' | 'small' | 'slow-to-send' | 'skipped';
 
 export interface FeedFacts {
   readonly takenNumber: number;
@@ -45,7 +44,6 @@ export function createFeedJudge(
   const pictures = new Map<number, Picture>();
   /** Those on the link, by their count there. */
   const underWay = new Map<number, Picture>();
-  const rates: Record<string, unknown> = {};
   /** The pictures that have replaced another. */
   const replacements = new WeakSet<Picture>();
   let invoked: EntryOf<'invoked'>;
@@ -53,7 +51,6 @@ export function createFeedJudge(
   let shown: Picture | null = null;
   let lost: Picture | null = null;
   let isTabletDown = false;
-  let sameAgeCount = 0;
   let facts: FeedFacts = {
     takenNumber: 0,
     bufferedCount: 0,
@@ -64,21 +61,22 @@ export function createFeedJudge(
 
   function listViewTags(picture: Picture, ageUs: Micros): [Status, ...FeedTag[]] {
     if (ageUs < TOO_OLD_US) return replacements.has(picture) ? ['right', 'skipped'] : ['right'];
-    if (getBufferedUs(picture) < LONG_WAIT_US) return ['wrong'];
-    const tags: [Status, ...FeedTag[]] = ['wrong', 'queued'];
-    if (picture.bytes <= SMALL_BYTES) tags.push('small');
-    if (sameAgeCount >= STEADY_COUNT && rates.pictureBytes === rates.bytesPerSecond) tags.push('steady');
+    const tags: [Status, ...FeedTag[]] = ['wrong'];
+    const isQueued = getBufferedUs(picture) >= LONG_WAIT_US;
+    if (isQueued) tags.push('queued');
+    if (isQueued && picture.bytes <= SMALL_BYTES) tags.push('small');
+    if (!lost && getTravelUs(picture) >= LONG_WAIT_US) tags.push('slow-to-send');
     return tags;
   }
 
   function reportView({ op, at }: EntryOf<'invoked'>): void {
     const ageUs = shown && at - shown.invoked.at;
-    sameAgeCount = ageUs === facts.ageUs ? sameAgeCount + 1 : 1;
     facts = { ...facts, ageUs };
     const view = { id: `view at ${op}`, node: 'tablet', startUs: at, endUs: at };
     if (shown && ageUs !== null) {
       const tags = listViewTags(shown, ageUs);
-      report({ ...view, status: tags[0], listTags: () => tags, explain: explainView(shown, lost, at) });
+      const [next = null] = underWay.values();
+      report({ ...view, status: tags[0], listTags: () => tags, explain: explainView(shown, lost, next, at) });
     } else {
       const explanation = explainBlank(isTabletDown, lost, at);
       report({ ...view, status: 'unknown', listTags: () => ['unknown'], explain: () => explanation });
@@ -136,8 +134,6 @@ export function createFeedJudge(
       else if (entry.type === 'delivered' || entry.type === 'dropped') onMessageEnd(entry);
       else if (entry.type === 'timer fired') sending = null;
       else if (entry.type === 'completed') onTaken(entry.observation.value as Admission);
-      else if (entry.type === 'command' && entry.command.verb === 'set')
-        rates[entry.command.param] = entry.command.value;
       else if (entry.type === 'invoked') {
         invoked = entry;
         reportView(entry);

@@ -20,6 +20,13 @@ const runs = [
   ...range(30).map((seed) => playRandomly(system, DESIGNS, seed)),
   // Random play seldom has a long overload.
   play(system, DESIGNS, [set('bandwidth', 25), 30, set('bandwidth', 100), 9, set('size', 50), 30]),
+  play(system, DESIGNS, [
+    set('size', 150),
+    set('bandwidth', 25),
+    15,
+    { type: 'cut', link: 'camera-tablet' },
+    12,
+  ]),
 ].flatMap(({ runs: recorded }) =>
   recorded.map((run, row) => ({ ...run, params: DESIGNS[row]?.params as Design })),
 );
@@ -98,6 +105,13 @@ function readFeed(trace: readonly Entry[], { bufferSize, dropsOldest }: Design) 
           expect(Number(lost)).toBeGreaterThan(shown?.number ?? 0);
         },
       ],
+      [
+        /#(\d+) is still on the link/,
+        (next) =>
+          expect(Number(next)).toBe(
+            messages.find(({ sent, end }) => sent.id < id && (end?.id ?? Infinity) > id)?.number,
+          ),
+      ],
       [/Sam’s tablet is down/, () => expect(isDown).toBe(true)],
       [
         /No picture has arrived since the tablet started/,
@@ -112,10 +126,12 @@ function readFeed(trace: readonly Entry[], { bufferSize, dropsOldest }: Design) 
       wrong: isOld,
       queued: isQueued,
       small: isQueued && getBytes(Number(shown?.number)) <= 75_000,
-      steady:
-        isQueued &&
-        [1, 2].every((back) => getSecond(number - back).age === age) &&
-        getBytes(number) === getParam('bytesPerSecond', id),
+      'slow-to-send':
+        isOld &&
+        Number(spans['on the link']) >= 5 * second &&
+        !messages.some(
+          ({ end }) => end?.type === 'dropped' && end.id > Number(shown?.end?.id) && end.id < id,
+        ),
       skipped: shown && !isOld && drops.get(shown.number - 1) === shown.number,
     };
     return { claims, tags };
@@ -126,7 +142,7 @@ function readFeed(trace: readonly Entry[], { bufferSize, dropsOldest }: Design) 
     const expectOwn = (text: string) => expect(Number(text)).toBe(number);
     const claims: Claim[] = [
       [
-        /The link was free, so #(\d+) didn’t have to wait/,
+        /No picture was ahead of #(\d+), so it left at once/,
         (own) => expect([Number(own), sending]).toEqual([number, undefined]),
       ],
       [
@@ -135,6 +151,13 @@ function readFeed(trace: readonly Entry[], { bufferSize, dropsOldest }: Design) 
           expectOwn(own);
           expect(Number(count)).toBe(1 + waiting.filter((other) => drops.get(other) !== number).length);
           expect(sending).toBeDefined();
+        },
+      ],
+      [
+        /Then #(\d+) (got lost|hit the cut link|found)(?: on the link| the tablet down)?/,
+        (own, fate) => {
+          expectOwn(own);
+          expect(messages.find((other) => other.number === number)?.fate).toBe(FATES[fate]);
         },
       ],
       [
@@ -210,4 +233,11 @@ it('says that the link is overloaded exactly where a buffer overflows', () => {
       recorded.flatMap(listFinalOutcomes).some(({ status }) => status === 'error'),
     );
   }
+});
+
+it('says of a picture that left at once that it then hit the cut link', () => {
+  const { runs: recorded } = play(system, DESIGNS, [{ type: 'cut', link: 'camera-tablet' }, 4]);
+  expect(recorded.flatMap(listFinalOutcomes).map((outcome) => outcome.explain().text)).toContain(
+    'No picture was ahead of #2, so it left at once. Then #2 hit the cut link.',
+  );
 });

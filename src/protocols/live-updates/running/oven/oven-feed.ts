@@ -47,9 +47,9 @@ const setBandwidth = (bytesPerSecond: number): Command[] => [
 
 function describeLoad({ size = 0, bandwidth = 0 }: SliderValues) {
   const excess = size - bandwidth;
-  if (excess > 0)
-    return { text: `The camera sends ${excess} kB/s more than the link carries.`, isCrossed: true };
-  return { text: `The link has ${excess < 0 ? `${-excess} kB/s` : 'nothing'} to spare.`, isCrossed: false };
+  if (excess === 0) return { text: 'The camera sends exactly what the link can carry.', isCrossed: false };
+  const amount = `${Math.abs(excess)} kB/s ${excess > 0 ? 'more' : 'less'}`;
+  return { text: `The camera sends ${amount} than the link can carry.`, isCrossed: excess > 0 };
 }
 
 function readAge({ ageUs }: FeedFacts): Reading {
@@ -133,7 +133,7 @@ export const ovenFeed: RunningSystem<FeedFacts, FeedTag> = {
     { label: 'Tablet', nodes: ['tablet'] },
     { label: 'Buffer', nodes: ['camera'] },
   ],
-  statusNames: { right: 'fine', wrong: 'too old', error: 'dropped', unknown: 'no picture' },
+  statusNames: { right: 'recent or kept', wrong: 'too old', error: 'dropped', unknown: 'no picture' },
   gapUs: second,
   recentCount: 4,
   getRequests: (index) => [{ node: 'camera', op: { f: 'take picture', value: index + 1 } }],

@@ -30,8 +30,8 @@ export interface Report {
   /** A page with this report that came after a newer one. */
   ignored?: { readonly page: Flight; readonly shownNumber: number; readonly atUs: Micros };
   isOverdue: boolean;
-  /** True if it was the last of several replies in a row, which each had a new report. */
-  endsRunOfNews: boolean;
+  /** True if one of its pages ended a run of several pages, and left no 304 on the bill. */
+  endsRunOfPages: boolean;
 }
 
 function describeDrop(subject: string, flight: Flight | undefined): string | undefined {

@@ -9,19 +9,17 @@ import { MAX_DELAY_US } from '../../spec';
 import type { Update } from '../../types';
 import { explainReport, type Flight, PAGE_BYTES, type Report } from './explain-report';
 
-/** The bill is of this much time, in which the courier’s intervals fit evenly. */
+/** The bill and the longest wait are of this much time, in which the courier’s intervals fit evenly. */
 export const BILLED_US = 12 * second;
-/** The longest wait is of this many of the latest reports, and of all that Nora lacks. */
-const WAIT_COUNT = 3;
 /** At least as many as a strip shows. */
 const KEPT_REPORTS = 18;
-const RUN_OF_NEWS = 3;
+const RUN_OF_PAGES = 3;
 
 /**
- * `repeated`: three pages with it have arrived. `run-of-news`: see `endsRunOfNews`. `ignored`: a page with it came
+ * `repeated`: three pages with it have arrived. `only-pages`: see `endsRunOfPages`. `ignored`: a page with it came
  * after a newer one.
  */
-export type TrackingTag = Status | 'repeated' | 'run-of-news' | 'ignored';
+export type TrackingTag = Status | 'repeated' | 'only-pages' | 'ignored';
 
 export interface Charge {
   readonly atUs: Micros;
@@ -34,7 +32,7 @@ export interface TrackingFacts {
   /** The newest report at each node, or 0. */
   readonly numbers: { readonly courier: number; readonly tracker: number; readonly phone: number };
   readonly charges: readonly Charge[];
-  /** See `WAIT_COUNT`. `endUs` is null while Nora waits. */
+  /** For the latest reports, and those that Nora lacks. `endUs` is null while Nora waits. */
   readonly waits: readonly { readonly startUs: Micros; readonly endUs: Micros | null }[];
 }
 
@@ -46,16 +44,17 @@ export function createTrackingJudge(
   const underWay = new Map<string, Flight>();
   let reports: Report[] = [];
   let latestPoll: Flight | undefined;
-  let newsCount = 0;
+  let pageCount = 0;
   let sentNumber = 0;
   let facts: TrackingFacts = { numbers: { courier: 0, tracker: 0, phone: 0 }, charges: [], waits: [] };
 
   const findReport = (number: number) => reports.find((other) => other.number === number);
 
   function setNumber(node: keyof TrackingFacts['numbers'], number: number): void {
-    const waits = reports
-      .filter(({ arrival }, index) => !arrival || index >= reports.length - WAIT_COUNT)
-      .map(({ invoked, arrival }) => ({ startUs: invoked.at, endUs: arrival?.atUs ?? null }));
+    const waits = reports.map(({ invoked, arrival }) => ({
+      startUs: invoked.at,
+      endUs: arrival?.atUs ?? null,
+    }));
     facts = { ...facts, waits, numbers: { ...facts.numbers, [node]: number } };
   }
 
@@ -66,7 +65,7 @@ export function createTrackingJudge(
     const status = item.isOverdue ? 'unknown' : 'right';
     const tags: TrackingTag[] = [status];
     if (item.pages.filter(({ end }) => end?.type === 'delivered').length >= 3) tags.push('repeated');
-    if (item.endsRunOfNews) tags.push('run-of-news');
+    if (item.endsRunOfPages) tags.push('only-pages');
     if (item.ignored) tags.push('ignored');
     const endUs = Math.min(item.arrival?.atUs ?? Infinity, startUs + MAX_DELAY_US);
     report({
@@ -93,9 +92,9 @@ export function createTrackingJudge(
       charges: [...facts.charges.filter(({ atUs }) => atUs > sent.at - BILLED_US), charge],
     };
     sentNumber = Math.max(sentNumber, getNumber(sent));
-    newsCount = isNews ? newsCount + 1 : 0;
+    pageCount = sent.body === null ? 0 : pageCount + 1;
     item?.pages.push(flight);
-    if (item && newsCount >= RUN_OF_NEWS) item.endsRunOfNews = true;
+    if (item && pageCount >= Math.max(RUN_OF_PAGES, facts.charges.length)) item.endsRunOfPages = true;
     publish(item);
   }
 
@@ -129,11 +128,13 @@ export function createTrackingJudge(
 
   function onReported(invoked: EntryOf<'invoked'>): void {
     const number = facts.numbers.courier + 1;
-    const item = { invoked, number, pages: [], isOverdue: false, endsRunOfNews: false };
-    // An old report stays if it is, or can become, the first that Nora lacks.
+    const item = { invoked, number, pages: [], isOverdue: false, endsRunOfPages: false };
+    // An old report stays if it is, or can become, the first that Nora lacks, and while its wait counts.
     const { phone, tracker } = facts.numbers;
     const isKept = (other: Report) =>
-      other.number > number - KEPT_REPORTS || [phone, tracker].includes(other.number - 1);
+      other.number > number - KEPT_REPORTS ||
+      [phone, tracker].includes(other.number - 1) ||
+      Number(other.arrival?.atUs) > invoked.at - BILLED_US;
     reports = [...reports.filter(isKept), item];
     setNumber('courier', number);
   }

@@ -54,8 +54,11 @@ function readTracking(trace: readonly Entry[], id: string, nowUs: number) {
   const pages = replies.filter((page) => page.number === number);
   const getShownBefore = (page: (typeof replies)[number]) =>
     max(arrived.slice(0, Math.max(0, arrived.indexOf(page))), (other) => other.number) ?? 0;
-  const isNews = (index: number) =>
-    Number(replies[index]?.number) > (max(replies.slice(0, index), (other) => other.number) ?? 0);
+  const endsRunOfPages = (page: (typeof replies)[number]) => {
+    const index = replies.indexOf(page);
+    const last304 = replies.slice(0, index).findLastIndex(({ sent }) => sent.kind === 'not modified');
+    return index - last304 >= 3 && (replies[last304]?.sent.at ?? -Infinity) <= page.sent.at - 12 * second;
+  };
   const claims: Claim[] = [
     [
       /After 5 s, Nora hasn’t got #(\d+)/,
@@ -115,17 +118,18 @@ function readTracking(trace: readonly Entry[], id: string, nowUs: number) {
       },
     ],
   ];
-  const first = pages[0] ? replies.indexOf(pages[0]) : -1;
   const tags = {
     right: getWaitUs(report) <= 5 * second,
     unknown: getWaitUs(report) > 5 * second,
     repeated: pages.filter(({ fate }) => fate === 'delivered').length >= 3,
-    'run-of-news': first >= 2 && [0, 1, 2].every((back) => isNews(first - back)),
+    'only-pages': pages.some(endsRunOfPages),
     ignored: pages.some((page) => getShownBefore(page) > number),
   };
   const billed = replies.filter(({ sent }) => sent.at > nowUs - 12 * second);
   const bill = sum(billed, ({ sent }) => (sent.kind === 'not modified' ? 0.045 : 1.8));
-  const awaited = [...reports.slice(-3), ...reports.filter((other) => !findArrival(other.number))];
+  const awaited = reports.filter(
+    (other) => (findArrival(other.number)?.end?.at ?? nowUs) > nowUs - 12 * second,
+  );
   return { claims, tags, bill, waitUs: Number(max(awaited, getWaitUs)) };
 }
 
@@ -187,4 +191,15 @@ it('states a limit that no polled report exceeds', () => {
         1000 * Number(system.gauges.wait?.read(moment.facts as TrackingFacts, moment.view.at).value),
       ).toBeLessThanOrEqual(limitMs);
   }
+});
+
+it('bills “Poll + 304” as much as “Poll” once it has sent only pages', () => {
+  const { runs: recorded } = play(system, DESIGNS, [9, set('reports', 2), set('poll', 3), 12]);
+  const [plain = [], conditional = []] = recorded.map(listFinalOutcomes);
+  const first = conditional.find((outcome) => outcome.listTags().includes('only-pages'));
+  const bills = [first, plain.find(({ id }) => id === first?.id)].map((outcome) => {
+    const { facts, view } = outcome?.moment ?? expect.unreachable();
+    return system.gauges.bill?.read(facts as TrackingFacts, view.at).value;
+  });
+  expect(bills).toEqual([7.2, 7.2]);
 });

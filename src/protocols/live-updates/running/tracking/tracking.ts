@@ -13,7 +13,7 @@ import { screen, source, tracker } from '../../roles';
 import billScenario from '../../scenarios/transport-is-free';
 import { formatDollars, MAX_DELAY_US, toDollars } from '../../spec';
 import type { UpdateDisk, UpdateMessages, UpdateParams } from '../../types';
-import { createTrackingJudge, type TrackingFacts, type TrackingTag } from './tracking-judge';
+import { BILLED_US, createTrackingJudge, type TrackingFacts, type TrackingTag } from './tracking-judge';
 import { listBilled, trackingScene } from './tracking-scene';
 
 const PHONE_LINK = ['tracker', 'phone'] as const;
@@ -67,7 +67,8 @@ function readBill(facts: TrackingFacts, nowUs: Micros): Reading {
 }
 
 function readWait({ waits }: TrackingFacts, nowUs: Micros): Reading {
-  const waitUs = max(waits, ({ startUs, endUs }) => (endUs ?? nowUs) - startUs);
+  const recent = waits.filter(({ endUs }) => (endUs ?? nowUs) > nowUs - BILLED_US);
+  const waitUs = max(recent, ({ startUs, endUs }) => (endUs ?? nowUs) - startUs);
   if (waitUs === undefined) return { value: null, text: '–', tone: 'plain' };
   const value = Math.round(waitUs / (100 * ms)) / 10;
   return { value, text: `${value} s`, tone: waitUs > MAX_DELAY_US ? 'waiting' : 'plain' };

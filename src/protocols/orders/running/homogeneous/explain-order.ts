@@ -49,7 +49,7 @@ function describeOrder(order: Order): string {
   const pauseUs = answer.sent.at - Number(request?.end?.at);
   const took = `took ${formatWait(roundTripUs)}${pauseUs > 0 ? `, with a pause of ${formatDuration(pauseUs)}` : ''}`;
   if (hasTimedOut) return `${alarm} His “OK” ${took}.`;
-  const success = `Sam’s “OK” ${took}. The ${app}’s timeout was ${timeout}.`;
+  const success = `Sam’s “OK” ${took}. This order’s timeout was ${timeout}.`;
   if (!quickAnswer) return success;
   return `${success} An answer of only ${formatWait(quickAnswer.tookUs)} had just raised it from ${formatWait(quickAnswer.previousTimeoutUs)}.`;
 }

@@ -111,10 +111,7 @@ function readOrders(trace: readonly Entry[], app: string) {
         /with a pause of (\d+) ms/,
         (pause) => expect(Number(pause)).toBe(toMs(Number(answer?.sent.at) - Number(request.end?.at))),
       ],
-      [
-        /The (office|ferry)’s timeout was (\d+) ms/,
-        (name, timeout) => expect([name, Number(timeout)]).toEqual([app, toMs(timeoutUs)]),
-      ],
+      [/This order’s timeout was (\d+) ms/, (timeout) => expect(Number(timeout)).toBe(toMs(timeoutUs))],
       [
         /An answer of only (\d+) ms had just raised it from (\d+) ms/,
         (took, from) =>
@@ -199,6 +196,15 @@ it('says that the fixed timeout is crossed exactly where it raises a false alarm
     const { session } = play(set('delay', delay), set('pause', pause), 3);
     expect(system.sliders.delay?.describeLimit?.(session.settings.values).isCrossed).toBe(
       Number(session.runs[0]?.wrongCount) > 0,
+    );
+  }
+});
+
+it('says that the margin is crossed exactly where a sudden pause raises a false alarm despite it', () => {
+  for (const pause of range(0, 451, 150)) {
+    const { session } = play(18, set('pause', pause), 4);
+    expect(system.sliders.pause?.describeLimit?.(session.settings.values).isCrossed).toBe(
+      Number(session.runs[2]?.wrongCount) > 0,
     );
   }
 });

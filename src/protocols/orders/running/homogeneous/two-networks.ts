@@ -90,6 +90,11 @@ function describeRoundTrip({ delay = 0, pause = 0 }: SliderValues) {
   };
 }
 
+const describeMargin = ({ pause = 0 }: SliderValues) => ({
+  text: `“With margin” covers a sudden pause of up to ${formatWait(MARGIN_US)}.`,
+  isCrossed: pause * ms > MARGIN_US,
+});
+
 function readOfficeTimeout({ apps }: AlarmFacts): Reading {
   const timeoutUs = apps.office?.timeoutUs ?? 0;
   return { value: Math.round(timeoutUs / ms), text: formatWait(timeoutUs), tone: 'plain' };
@@ -142,6 +147,7 @@ export const twoNetworks: RunningSystem<AlarmFacts, AlarmTag> = {
       defaultValue: 0,
       format: formatMs,
       getCommands: (pauseMs) => [{ verb: 'set', param: 'workUs', value: pauseMs * ms }],
+      describeLimit: describeMargin,
     },
     loss: { ...createLossSlider([FERRY_LINK]), label: 'Ferry’s loss' },
   },
