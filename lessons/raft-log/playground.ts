@@ -28,7 +28,7 @@ export default definePlayground({
       id: 'four-in-one-election',
       text: 'Make “Any log” lose four saved orders in a single election.',
       hint: 'Cut both of S3’s links, and let Alice save four orders. Then heal only the link between S2 and S3.',
-      conclusion: 'If any log can win, there is no limit: the winner loses every order that it missed.',
+      conclusion: 'If any log can win, a new leader can lack any number of saved orders.',
       needs: [{ row: 'any', tag: 'mass loss' }],
       solution: [
         { type: 'cut', link: 'S1-S3' },
@@ -40,7 +40,7 @@ export default definePlayground({
     {
       id: 'stale-new-leader',
       text: 'Make a leader in “Quick read” hide a saved order that is in its own log.',
-      hint: 'Raise the delay to 360 ms, so that a new leader’s no-op takes longer. Then press the restart button.',
+      hint: 'Raise the delay to 360 ms, so that a new leader’s no-op takes longer. Then press “Restart the leader”.',
       conclusion: 'Until its no-op is committed, even a new leader can’t tell which orders were saved.',
       needs: [{ row: 'quick', tag: 'uncommitted' }],
       solution: [{ type: 'set', slider: 'delay', value: 360 }, 1, { type: 'act', action: 'restart' }],

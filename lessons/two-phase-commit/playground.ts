@@ -31,7 +31,7 @@ export default definePlayground({
       id: 'too-far-apart',
       text: 'Make a company vote no, with no crash and no lost message.',
       hint: 'Raise the delay by one step, so that a lock lasts until the next trip begins.',
-      conclusion: 'A lock lasts a round trip or more, so distance alone limits the trips per second.',
+      conclusion: 'A lock lasts a round trip or more, so distance limits how often trips can take it.',
       needs: [{ row: 'wait', tag: 'contended' }],
       solution: [{ type: 'set', slider: 'delay', value: 420 }],
     },
@@ -46,12 +46,11 @@ export default definePlayground({
     {
       id: 'whole-but-late',
       text: 'Make “Give up” break a trip that “Wait” still books in full.',
-      hint: 'Cut the link between site and airline just after the airline’s “yes” has arrived. Heal it when “Give up” has broken the trip.',
+      hint: 'Pause while “commit” travels to the airline, and cut that link. Resume, and heal the link when “Give up” has broken the trip.',
       conclusion: 'Waiting kept the trip whole. The price: its lock kept Ben from buying a seat.',
       needs: [
         { row: 'wait', tag: 'late seat' },
         { row: 'give-up', tag: 'wrong', isSameRequest: true },
-        { row: 'wait', tag: 'blocked' },
       ],
       // The second cut comes half a trip later.
       solution: [...cutAndHeal, ...cutAndHeal],

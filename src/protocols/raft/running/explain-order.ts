@@ -2,7 +2,6 @@
 
 import type { Explanation } from '#/engine/running/running-system';
 import type { EntryOf, Micros } from '#/engine/sim';
-import { formatCount } from '#/engine/text';
 import { MAX_UNCOMMITTED } from './order-roles';
 
 export interface Flight {
@@ -124,12 +123,11 @@ export function explainStaleRead(attempt: Attempt, order: number, missed: SavedO
   );
 }
 
-/** @param count How many saved orders this election has lost. */
-export function explainLoss({ number, attempt }: SavedOrder, winner: Leadership, count: number) {
+export function explainLoss({ number, attempt }: SavedOrder, winner: Leadership) {
   const { vote, node, term } = winner;
   const confirmation = getConfirmation(attempt);
   return explain(
-    `${vote.sent.from} had the saved #${number}, but voted for ${node}. So ${node} won term ${term}, which lost ${formatCount(count, 'saved order')}.`,
+    `${vote.sent.from} had the saved #${number}, but voted for ${node}. So ${node} won term ${term} without #${number} in its log.`,
     [confirmation?.trigger, confirmation, vote.trigger, vote],
     [
       { node: attempt.leader.node, at: attempt.answer?.sent.at ?? 0, label: `saves #${number}`, tone: 'ok' },

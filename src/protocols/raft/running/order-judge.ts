@@ -78,12 +78,7 @@ export function createOrderJudge(report: (outcome: Outcome<OrderTag>) => void): 
     facts = { ...facts, lostCount: facts.lostCount + count };
     for (const order of lost) {
       order.isLost = true;
-      end(
-        order.invoked,
-        nowUs,
-        count >= 4 ? ['wrong', 'mass loss'] : ['wrong'],
-        explainLoss(order, winner, count),
-      );
+      end(order.invoked, nowUs, count >= 4 ? ['wrong', 'mass loss'] : ['wrong'], explainLoss(order, winner));
     }
   }
 

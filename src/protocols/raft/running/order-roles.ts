@@ -69,6 +69,8 @@ type OrderRole<State> = Role<State, OrderMessages, OrderParams, OrderDisk>;
 const EMPTY_LOG: OrderLog = { entries: [{ index: 0, term: 0, order: 0, isNoOp: true }], commitIndex: 0 };
 
 export const getLast = ({ entries }: OrderLog): OrderEntry => entries.at(-1) as OrderEntry;
+const getCommitted = ({ entries, commitIndex }: OrderLog) =>
+  entries.find(({ index }) => index === commitIndex) as OrderEntry;
 const getLog = (ctx: OrderContext) => ctx.durable('log') ?? EMPTY_LOG;
 const getTerm = (ctx: OrderContext) => ctx.durable(TERM_AND_VOTE)?.currentTerm ?? 0;
 const listPeers = (ctx: OrderContext) => ctx.nodes('server').filter((id) => id !== ctx.self);
@@ -101,11 +103,7 @@ function append(ctx: OrderContext, order: number | null): void {
 }
 
 function answer(ctx: OrderContext, client: NodeId, { call, order }: OrderMessages['request']): void {
-  const { entries, commitIndex } = getLog(ctx);
-  ctx.send(client, 'answer', {
-    call,
-    order: order ?? entries.find(({ index }) => index === commitIndex)?.order ?? 0,
-  });
+  ctx.send(client, 'answer', { call, order: order ?? getCommitted(getLog(ctx)).order });
 }
 
 function onRequest(
@@ -154,8 +152,15 @@ function onAppendEntries(
   if (term < getTerm(ctx)) return ctx.send(from, 'Appended', { term: getTerm(ctx), matchIndex: 0, round: 0 });
   state.role = 'follower';
   ctx.after(ELECTION_TIMER, state.timeoutUs);
+  const own = getLog(ctx);
+  const committed = getCommitted(own);
+  // A new leader may know less about what is committed. Without the vote check, it may even lack that entry.
+  const hasCommitted = log.entries.some(
+    (entry) => entry.index === committed.index && entry.term === committed.term,
+  );
+  const commitIndex = Math.max(log.commitIndex, hasCommitted ? own.commitIndex : 0);
   // A message that a later one has overtaken must not shorten the log.
-  if (!isOlder(getLast(log), getLast(getLog(ctx)))) ctx.persist('log', log);
+  if (!isOlder(getLast(log), getLast(own))) ctx.persist('log', { ...log, commitIndex });
   ctx.send(from, 'Appended', { term, matchIndex: getLast(log).index, round });
 }
 

@@ -197,7 +197,7 @@ function listTags(oracle: Oracle, outcome: KeptOutcome): string[] {
 }
 
 function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
-  const { call, loss, lostCount, missed, log, refusals } = readOutcome(oracle, outcome);
+  const { call, loss, missed, log, refusals } = readOutcome(oracle, outcome);
   const { triggers, has, getLog } = oracle;
   const { entries } = outcome.explain();
   const isShown = (message: TracedMessage | undefined) => message && entries.includes(message.sent);
@@ -274,9 +274,12 @@ function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
         has(getLog(voter, vote.sent.event), call.number),
     ),
     claim(
-      'So (S\\d) won term (\\d+), which lost (\\d+) saved orders?',
-      (node, term, count) =>
-        loss?.winner.node === node && loss.winner.term === Number(term) && lostCount === Number(count),
+      'So (S\\d) won term (\\d+) without #(\\d+) in its log',
+      (node, term, number) =>
+        loss?.winner.node === node &&
+        loss.winner.term === Number(term) &&
+        Number(number) === call.number &&
+        !has(loss.winner, call.number),
     ),
     claim(
       'No server led when (Alice|Bob) asked',
@@ -388,6 +391,20 @@ describe('the judge of orders', () => {
       }
     expect([...known].filter((source) => !seen.has(source))).toEqual([]);
   });
+});
+
+it('never takes back or changes a committed entry, if voters compare logs', () => {
+  for (const { oracle } of runs.filter(({ row }) => row !== 1)) {
+    const commitIndexes = new Map<unknown, number>();
+    const terms = new Map<number, number>();
+    for (const { node, whole, commitIndex } of oracle.logs) {
+      expect(commitIndex).toBeGreaterThanOrEqual(commitIndexes.get(node) ?? 0);
+      commitIndexes.set(node, commitIndex);
+      const committed = whole.slice(0, commitIndex);
+      expect(committed.filter(({ index, term }) => (terms.get(index) ?? term) !== term)).toEqual([]);
+      for (const { index, term } of committed) terms.set(index, term);
+    }
+  }
 });
 
 it('says that the delay crosses its limit exactly where requests go unanswered', () =>

@@ -114,7 +114,7 @@ function describeTrip(trip: Trip, state: TripState): string {
       return `The airline booked #${number}, and then the hotel did. Nora has her trip.`;
     case 'undoing': {
       const seat = isBooked(steps.flight) ? ' The seat is booked until its “cancel” arrives.' : '';
-      return `${describeCause(trip)} The site has yet to undo the trip.${seat}`;
+      return `${describeCause(trip)} The site hasn’t finished undoing the trip.${seat}`;
     }
     case 'undone':
       return `${describeCause(trip)} ${describeUndone(trip)}`;

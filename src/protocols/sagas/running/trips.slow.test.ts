@@ -209,7 +209,7 @@ function listClaims(trip: OracleTrip, all: readonly OracleTrip[], outcome: KeptO
     ),
     claim('The site crashed in the middle of #N', () => crashes.length > 0 && !timeout),
     claim('The site crashed while it was undoing #N', () => crashes.length > 0 && timeout),
-    claim('The site has yet to undo the trip', () => trip.isUnfinished),
+    claim('The site hasn’t finished undoing the trip', () => trip.isUnfinished),
     claim('The seat is booked until its “cancel” arrives', () => kept.includes('flight')),
     claim(
       '“Cancel” overtook “book”, and its tombstone kept the (\\w+) free',

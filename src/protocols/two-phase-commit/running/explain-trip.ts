@@ -53,6 +53,8 @@ export interface Trip {
   readonly faults: Set<string>;
   /** Whether the site crashed after its decision, and before it told the airline. */
   isInterrupted?: boolean;
+  /** Whether a purchase has timed out while it waited for this trip's lock. */
+  hasBlockedSale?: boolean;
   /** Its latest outcome's status and text. */
   summary?: string;
 }
@@ -92,7 +94,7 @@ function describeEnding({ ending, number }: Trip): string {
 
 /** Says why the site's decision didn't reach a participant, if a fault has stopped it. */
 function describeMiss(trip: Trip, { node, announcement }: Part): string | undefined {
-  if (node === 'airline' && trip.isInterrupted) return 'It crashed before it told the airline.';
+  if (node === 'airline' && trip.isInterrupted) return 'The site crashed before it told the airline.';
   const drop = describeDrop(announcement);
   if (!drop || !announcement) return undefined;
   const to =

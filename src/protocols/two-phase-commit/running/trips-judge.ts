@@ -17,11 +17,10 @@ import { getNumber, ITEMS, LOCK_TIMEOUT_US, type Participant, type TripDisk } fr
 
 /**
  * `contended`: a trip got a no vote because of the lock of another trip, and neither met a fault.
- * `late seat`: a trip is booked in full, after the airline had to ask or restart.
- * `blocked`: a purchase waited for the lock in vain.
+ * `late seat`: a trip is booked in full, after its lock has blocked a purchase.
  * `hotel down`: the lock's trip timed out without the hotel's vote, and its only fault was that the hotel was down.
  */
-export type TripTag = Status | 'contended' | 'late seat' | 'blocked' | 'hotel down';
+export type TripTag = Status | 'contended' | 'late seat' | 'hotel down';
 
 export interface TripFacts {
   readonly brokenCount: number;
@@ -54,8 +53,8 @@ function getStatus(trip: Trip): Status | undefined {
   return isCommitted ? 'right' : 'error';
 }
 
-function listTags({ ending, parts, faults }: Trip, status: Status): TripTag[] {
-  if (status === 'right' && parts.airline.isOverdue) return [status, 'late seat'];
+function listTags({ ending, parts, faults, hasBlockedSale }: Trip, status: Status): TripTag[] {
+  if (status === 'right' && hasBlockedSale) return [status, 'late seat'];
   const isContended = ending?.type === 'no' && faults.size === 0 && !parts[ending.voter].blocker?.hasFault;
   return isContended ? [status, 'contended'] : [status];
 }
@@ -125,12 +124,13 @@ export function createTripsJudge(report: (outcome: Outcome<TripTag>) => void): R
         entries: listOwnEntries(),
       }));
     }
+    holder.hasBlockedSale ||= isBlocked;
     const lockText = isBlocked
       ? `The airline still kept its lock for #${holder.number}, so Ben got no seat in ${formatDuration(LOCK_TIMEOUT_US)}.`
       : `Ben waited ${formatDuration(at - (request?.end?.at ?? 0))} for the lock of #${holder.number}, and got a seat.`;
     const explainHolder = explainTrip(holder, holder.parts.airline, lockText);
     const { ending, faults } = holder;
-    const tags: TripTag[] = isBlocked ? ['error', 'blocked'] : ['right'];
+    const tags: TripTag[] = [isBlocked ? 'error' : 'right'];
     if (
       isBlocked &&
       ending?.type === 'timeout' &&

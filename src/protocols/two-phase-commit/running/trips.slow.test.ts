@@ -140,9 +140,21 @@ function createOracle({ trace }: RecordedRun) {
     ).length;
   const countBlocked = (event: number) =>
     all.filter(({ sent }) => sent.kind === 'busy' && sent.event <= event).length;
+  const hasBlockedSale = (number: number) =>
+    all.some(({ sent }) => sent.kind === 'busy' && getHolder('airline', sent.event) === number);
   const isAirlineCrash = (event: number) =>
     crashes.some((crash) => crash.event === event && crash.node === 'airline');
-  return { readTrip, readPurchase, getHolder, countBroken, countBlocked, isAirlineCrash, bookings, commits };
+  return {
+    readTrip,
+    readPurchase,
+    getHolder,
+    countBroken,
+    countBlocked,
+    hasBlockedSale,
+    isAirlineCrash,
+    bookings,
+    commits,
+  };
 }
 type Oracle = ReturnType<typeof createOracle>;
 
@@ -159,14 +171,14 @@ function listTags(oracle: Oracle, outcome: KeptOutcome): string[] {
     if (kind !== 'busy') return [kind ? 'right' : 'error'];
     const isHotelDown =
       trip.timeout && trip.find('prepare', 'hotel')?.fate === 'receiver down' && trip.faults.size === 1;
-    return isHotelDown ? ['error', 'blocked', 'hotel down'] : ['error', 'blocked'];
+    return isHotelDown ? ['error', 'hotel down'] : ['error'];
   }
   const statuses = trip.parts.map(({ status }) => status);
   if (trip.isCommitted && statuses.includes('gave up')) return ['wrong'];
   if (statuses.includes('prepared'))
     return [trip.parts.some(({ isOverdue }) => isOverdue) ? 'unknown' : 'open'];
   if (statuses.join() === 'committed,committed')
-    return trip.parts[1]?.isOverdue ? ['right', 'late seat'] : ['right'];
+    return oracle.hasBlockedSale(trip.number) ? ['right', 'late seat'] : ['right'];
   if (statuses.includes('committed')) return ['split'];
   const vote = trip.noVote?.sent;
   const blocker = vote && oracle.readTrip(oracle.getHolder(vote.from, vote.event) ?? 0, vote.event);
@@ -222,7 +234,7 @@ function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
       (node) => isTimedOut && (trip.find('yes no', node)?.end?.id ?? Infinity) > (trip.timeout?.id ?? 0),
     ),
     claim(
-      'It crashed before it told the airline',
+      'The site crashed before it told the airline',
       () => trip.answer && trip.hasSiteCrashed && !getPart('airline')?.announcement,
     ),
     claim(`“(Commit|Abort)” to the (\\w+) ${DROP}`, isMissed),
