@@ -13,7 +13,7 @@ export default definePlayground({
     {
       id: 'ttl',
       label: 'TTL',
-      rule: 'The cache accepts every set, and drops the entry after 2 s.',
+      rule: 'The cache accepts every set, and keeps it for up to 2 s.',
       params: { ttlUs: 2 * second },
     },
     {
@@ -26,14 +26,15 @@ export default definePlayground({
   sliders: ['query', 'loss'],
   meters: [
     { type: 'gauge', gauge: 'old', label: 'saw old price' },
-    { type: 'wait', clients: 'Visitors', label: 'wait' },
+    { type: 'gauge', gauge: 'failed', label: 'got no price' },
+    { type: 'gauge', gauge: 'wait', label: 'recent wait' },
   ],
   goals: [
     {
       id: 'ttl-causes-errors',
-      text: 'Make the TTL leave a visitor without a price, whom “No TTL” serves.',
+      text: 'Make a visitor get no price with “TTL”, but get it with “No TTL”.',
       hint: 'Make queries slow, and wait until the entry expires.',
-      conclusion: 'A TTL has a price: an expiry is enough to start a stampede.',
+      conclusion: 'A TTL has a cost: an expiry is enough to start a stampede.',
       needs: [
         { row: 'ttl', tag: 'expiry-stampede' },
         { row: 'plain', tag: 'right', isSameRequest: true },
@@ -42,7 +43,7 @@ export default definePlayground({
     },
     {
       id: 'old-despite-leases',
-      text: 'Leases stop a late set. Make them miss a new price altogether.',
+      text: 'Make “+ Leases” show an old price because a message gets lost.',
       hint: 'Cut the link between Admin and the cache. Then raise the price.',
       conclusion: 'Leases need the delete to arrive, so keep the TTL too.',
       needs: [{ row: 'leases', tag: 'undeleted' }],
@@ -51,7 +52,7 @@ export default definePlayground({
     {
       id: 'only-with-leases',
       text: 'Make two shops show a visitor a stale price, while leases keep it out.',
-      hint: 'Make queries slower than Sam’s write and delete. Then raise the price during a miss.',
+      hint: 'Make queries slower than Admin’s write and delete. Then raise the price during a miss.',
       conclusion: 'The old set was refused. In return, this visitor waited for a query.',
       needs: [
         { row: 'leases', tag: 'refilled' },

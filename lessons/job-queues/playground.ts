@@ -31,7 +31,7 @@ export default definePlayground({
   goals: [
     {
       id: 'behind-a-rerun',
-      text: 'In “Timeout”, make a new order wait behind work that isn’t needed.',
+      text: 'In “Timeout”, make a new order wait for a needless rerun of a job.',
       hint: 'Make the work take much longer than the visibility timeout.',
       conclusion: 'A timeout that is too short also wastes workers, so other orders wait.',
       needs: [{ row: 'timeout', tag: 'crowded-out' }],
@@ -41,7 +41,7 @@ export default definePlayground({
       id: 'held-by-heartbeats',
       text: 'Make heartbeats keep a job with a worker that can’t finish it.',
       hint: 'Cut the link between worker A and the printer.',
-      conclusion: 'A heartbeat shows that a worker is alive, not that it gets anywhere.',
+      conclusion: 'A heartbeat shows that a worker is alive, not that it makes progress.',
       needs: [{ row: 'heartbeats', tag: 'held' }],
       solution: [{ type: 'cut', link: 'A-printer' }],
     },

@@ -19,7 +19,7 @@ export default definePlayground({
     {
       id: 'transaction',
       label: 'Transaction',
-      rule: 'The database pays and moves its offset together, if that is unchanged.',
+      rule: 'One transaction pays and moves the offset, unless the offset has changed.',
       params: { commit: 'conditional' },
     },
   ],
@@ -34,7 +34,7 @@ export default definePlayground({
       id: 'skip-without-crash',
       text: 'Make “Commit first” skip a refund that its consumer did try to pay.',
       hint: 'Lose some messages on the way to the database.',
-      conclusion: 'After the commit, one lost payment is enough. It needs no crash.',
+      conclusion: 'After the commit, one lost payment is enough, even without a crash.',
       needs: [{ row: 'first', tag: 'skipped-by-drop' }],
       solution: [{ type: 'set', slider: 'loss', value: 40 }],
     },
@@ -52,7 +52,7 @@ export default definePlayground({
       id: 'only-with-transaction',
       text: 'Make both other groups go wrong, while “Transaction” survives a fault.',
       hint: 'Raise the work to 400 ms, so that batches grow. Then restart a consumer as it pays.',
-      conclusion: 'The stored offset stays right, for one more read in each batch.',
+      conclusion: 'The stored offset stays right. It costs an extra read per batch.',
       needs: [
         { row: 'transaction', tag: 'recovered' },
         { row: 'first', tag: 'wrong' },

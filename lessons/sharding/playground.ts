@@ -26,7 +26,8 @@ export default definePlayground({
   sliders: ['hot', 'load'],
   meters: [
     { type: 'gauge', gauge: 'rejected', label: 'rejected' },
-    { type: 'gauge', gauge: 'pages', label: 'failed to load' },
+    { type: 'gauge', gauge: 'unanswered', label: 'unanswered' },
+    { type: 'gauge', gauge: 'pages', label: 'page errors' },
   ],
   goals: [
     {

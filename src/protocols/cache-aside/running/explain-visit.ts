@@ -43,6 +43,8 @@ export interface Visit {
   readonly confirmedPrice: number;
   flights: Flight[];
   hasWaited: boolean;
+  /** The highest price that the database has saved since the visitor came. */
+  laterPrice?: number;
   /** What the latest get met, once its answer has arrived. */
   met?: CacheContents | undefined;
 }
@@ -93,7 +95,7 @@ export function explainVisit(
   isOld: boolean,
   connections: number,
 ): Explanation {
-  const { invoked, met, change, flights, hasWaited } = visit;
+  const { invoked, met, change, flights, hasWaited, laterPrice = 0 } = visit;
   const wait = formatDuration(at - invoked.at);
   const sentences = [
     hasWaited && 'Another read had the lease, so Web had to wait.',
@@ -102,6 +104,7 @@ export function explainVisit(
     price === undefined
       ? 'The visitor got no price.'
       : `The visitor saw ${formatPrice(price)} after ${wait}.`,
+    !isOld && price !== undefined && price < laterPrice && 'The price rose during this visit.',
   ];
   const text = sentences.filter(Boolean).join(' ');
   const fill = met && 'fill' in met && (isOld || met.type === 'refusal') ? met.fill : undefined;

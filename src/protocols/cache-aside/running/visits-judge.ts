@@ -3,7 +3,7 @@
 import { asMessage } from '#/engine/contracts/selectors';
 import { getMessageKey } from '#/engine/running/message-key';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
-import type { Entry, EntryOf } from '#/engine/sim';
+import type { Entry, EntryOf, Micros } from '#/engine/sim';
 import { type CacheMessages, type CacheParams, INITIAL_PRICE } from '../types';
 import {
   type CacheContents,
@@ -27,8 +27,14 @@ export interface VisitFacts {
   readonly isChanging: boolean;
   /** Visitors who came after the database had a new price, and saw an older one. */
   readonly oldCount: number;
+  /** Visitors who got no price. */
+  readonly failedCount: number;
+  /** How long the latest visitors who got a price waited for it. */
+  readonly waitsUs: readonly Micros[];
   readonly latest: { readonly price: number | undefined; readonly status: Status } | null;
 }
+
+export const RECENT_COUNT = 12;
 
 function getStatus({ change, confirmedPrice }: Visit, price: number | undefined): Status {
   if (price === undefined) return 'error';
@@ -61,6 +67,8 @@ export function createVisitsJudge(
   let contents: CacheContents = { type: 'start' };
   let contentsBeforeSet: CacheContents = contents;
   let oldCount = 0;
+  let failedCount = 0;
+  let waitsUs: readonly Micros[] = [];
   let latest: VisitFacts['latest'] = null;
 
   const findVisit = ({ sent }: Flight) => visits.get((sent.body as { id?: string }).id ?? '');
@@ -104,8 +112,10 @@ export function createVisitsJudge(
     const visit = findVisit(flight);
     if (visit && (kind === 'hit' || kind === 'miss')) visit.met = met;
     else if (visit && kind === 'wait') visit.hasWaited = true;
-    else if (change && kind === 'write') changes.saved = change;
-    else if (kind === 'delete') {
+    else if (change && kind === 'write') {
+      changes.saved = change;
+      for (const other of visits.values()) other.laterPrice = change.price;
+    } else if (kind === 'delete') {
       if (change) changes.deleted = change;
       contents = { type: 'delete' };
     } else if (kind === 'set') {
@@ -127,6 +137,8 @@ export function createVisitsJudge(
     const status = getStatus(visit, price);
     const isOld = status === 'wrong' || status === 'unsynced';
     if (isOld) oldCount++;
+    if (price === undefined) failedCount++;
+    else waitsUs = [...waitsUs.slice(1 - RECENT_COUNT), end.at - visit.invoked.at];
     latest = { price, status };
     const { op: id, node, at: startUs } = visit.invoked;
     const tags = listTags(visit, status);
@@ -160,6 +172,8 @@ export function createVisitsJudge(
       cache: contents.type,
       isChanging: changes.sent !== undefined && !changes.sent.deletion,
       oldCount,
+      failedCount,
+      waitsUs,
       latest,
     }),
   };

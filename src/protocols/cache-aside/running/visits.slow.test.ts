@@ -88,6 +88,7 @@ function readRequest(trace: readonly Entry[], id: string) {
   const deletedPrice = getDeletedPrice(last?.id);
   const isOvertaken = met === 'set' && deletedPrice > (getBody(last).price ?? 0);
   const isOld = price !== undefined && price < getPrice(write);
+  const isOutdated = !isOld && price !== undefined && price < getPrice(list('delivered', 'write').at(-1));
   const isRejected = listOwn('delivered', 'rejected').length > 0;
   const deletes = list('sent', 'delete').filter((entry) => getPrice(entry) === getPrice(write));
   const haveEnded = (type: 'delivered' | 'dropped') =>
@@ -128,6 +129,7 @@ function readRequest(trace: readonly Entry[], id: string) {
     'The price was \\$(\\d+), but no delete for it had reached the cache': (text) =>
       getPrice(write) === Number(text) && getDeletedPrice(getId) < Number(text),
     'The database was full, with (\\d) queries': (text) => isRejected && runningCount === Number(text),
+    'The price rose during this visit': () => isOutdated,
     'The visitor got no price': () => end && price === undefined,
     'The visitor saw \\$(\\d+) after ([\\d.]+ m?s)': (text, wait) =>
       price === Number(text) && wait === formatDuration(Number(end?.at) - start.at),
@@ -135,7 +137,7 @@ function readRequest(trace: readonly Entry[], id: string) {
   const claims = Object.entries(facts).map(
     ([source, holds]): Claim => [new RegExp(source), (...groups) => expect(holds(...groups)).toBeTruthy()],
   );
-  return { price, isOld, tags, claims };
+  return { price, isOld, isOutdated, tags, claims };
 }
 
 it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
@@ -143,18 +145,28 @@ it('says only what the raw trace shows, in its outcomes, tags, numbers and sente
   const known = new Set<string>();
   for (const { trace, outcomes } of runs) {
     let oldCount = 0;
+    let failedCount = 0;
+    const waitsUs: number[] = [];
     for (const [outcome, text] of outcomes) {
       const { id, node, status, moment } = outcome;
-      const { price, isOld, tags, claims } = readRequest(trace.slice(0, moment.view.entries), id);
+      const { price, isOld, isOutdated, tags, claims } = readRequest(trace.slice(0, moment.view.entries), id);
       checkClaims(text, claims, seen);
       for (const name of [...claims.map(([{ source }]) => source), ...Object.keys(tags)]) known.add(name);
       if (node !== 'web') continue;
       oldCount += Number(isOld);
+      if (price) waitsUs.push(outcome.endUs - outcome.startUs);
+      else failedCount++;
+      expect(text.includes('The price rose')).toBe(isOutdated);
       expect([status === 'error', ['unsynced', 'wrong'].includes(status)]).toEqual([!price, isOld]);
       expect(outcome.listTags().slice(1)).toEqual(
         Object.entries(tags).flatMap(([tag, isSet]) => (isSet ? tag : [])),
       );
-      expect(moment.facts as VisitFacts).toMatchObject({ oldCount, latest: { price, status } });
+      expect(moment.facts as VisitFacts).toMatchObject({
+        oldCount,
+        failedCount,
+        waitsUs: waitsUs.slice(-12),
+        latest: { price, status },
+      });
       for (const tag of outcome.listTags()) seen.add(tag);
     }
   }

@@ -1,7 +1,8 @@
 /** A shop whose visitors keep reading one price. Its designs differ in `ttlUs` and `design`. */
 
+import { mean } from 'd3-array';
 import { createLossSlider, formatMs } from '#/engine/running/network-sliders';
-import type { Request, RunningSystem } from '#/engine/running/running-system';
+import type { Reading, Request, RunningSystem } from '#/engine/running/running-system';
 import { constantLatency, link } from '#/engine/scenario/builders';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { defineProtocol, nodeId } from '#/engine/sim';
@@ -10,7 +11,7 @@ import { cacheAside } from '..';
 import scenario from '../scenarios/caches';
 import type { CacheDisk, CacheMessages, CacheParams } from '../types';
 import { roles } from './roles';
-import { createVisitsJudge, type VisitFacts, type VisitTag } from './visits-judge';
+import { createVisitsJudge, RECENT_COUNT, type VisitFacts, type VisitTag } from './visits-judge';
 import { visitsScene } from './visits-scene';
 
 const GAP_MS = 400;
@@ -21,6 +22,12 @@ const CACHE_LINKS = [
 ] as const;
 const CHANGE: Request = { node: 'admin', op: { f: 'change' } };
 const NAMES: Readonly<Record<string, string>> = { web: 'Web', admin: 'Admin' };
+
+const readCount = (value: number, tone: Reading['tone']): Reading => ({
+  value,
+  text: String(value),
+  tone: value > 0 ? tone : 'plain',
+});
 
 export const visits: RunningSystem<VisitFacts, VisitTag> = {
   module: {
@@ -51,7 +58,7 @@ export const visits: RunningSystem<VisitFacts, VisitTag> = {
   clientGroups: [{ label: 'Visitors', nodes: ['web'] }],
   statusNames: { right: 'current', unsynced: 'delete pending', error: 'no price', wrong: 'stale' },
   gapUs: GAP_MS * ms,
-  recentCount: 12,
+  recentCount: RECENT_COUNT,
   getRequests: () => [{ node: 'web', op: { f: 'read' } }],
   actions: {
     // It has no requests, so that the visitors keep coming.
@@ -67,9 +74,13 @@ export const visits: RunningSystem<VisitFacts, VisitTag> = {
     },
   },
   gauges: {
-    old: {
-      isTotal: true,
-      read: ({ oldCount: value }) => ({ value, text: String(value), tone: value > 0 ? 'failed' : 'plain' }),
+    old: { isTotal: true, read: ({ oldCount }) => readCount(oldCount, 'failed') },
+    failed: { isTotal: true, read: ({ failedCount }) => readCount(failedCount, 'waiting') },
+    wait: {
+      read({ waitsUs }) {
+        const value = waitsUs.length > 0 ? Math.round(Number(mean(waitsUs)) / ms) : null;
+        return { value, text: value === null ? '–' : formatMs(value), tone: 'plain' };
+      },
     },
   },
   sliders: {

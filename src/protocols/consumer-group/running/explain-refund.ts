@@ -29,7 +29,7 @@ export type RefundState = 'rejected' | 'waiting' | 'paid' | 'skipped' | 'repeate
 export interface TrackedRefund {
   readonly invoked: EntryOf<'invoked'>;
   readonly offset: number;
-  /** The first two writes that paid it. */
+  /** The latest two writes that paid it. */
   readonly payments: Write[];
   paymentCount: number;
   lastWrite?: Write;
@@ -45,7 +45,7 @@ type LaneMark = Explanation['marks'][number];
 const describeDrop = ({ end }: Flight) =>
   end?.type === 'dropped' && end.reason === 'cut' ? 'hit the cut link' : 'got lost';
 
-/** Returns the older of the batches of a refund's first two payments, if those differ. */
+/** Returns the older of the batches of a refund's latest two payments, if those differ. */
 export function findAbandonedBatch({ payments: [first, second] }: TrackedRefund): Batch | undefined {
   if (!first || !second || first.batch === second.batch) return undefined;
   return first.batch.sent.id < second.batch.sent.id ? first.batch : second.batch;
@@ -66,7 +66,7 @@ function describeRepeat(refund: TrackedRefund, timeoutUs: Micros): string {
   const effect =
     second.batch === batch
       ? `${consumer} was replaced, but still paid it from its old batch.`
-      : `${second.sent.from} paid it a second time.`;
+      : `${second.sent.from} paid it again.`;
   return `${cause}, so the broker handed out #${offset} again. ${effect}`;
 }
 

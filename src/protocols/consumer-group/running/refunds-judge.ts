@@ -18,7 +18,7 @@ import {
 
 /**
  * `skipped-by-drop`: it was skipped because its payment was dropped.
- * `healed-zombie`: its second payment came from a replaced consumer, whose earlier try had hit a cut link.
+ * `healed-zombie`: its repeated payment came from a replaced consumer, whose earlier try had hit a cut link.
  * `recovered`: it has one payment, after another was dropped, or from a consumer that crashed meanwhile.
  */
 export type RefundTag = Status | 'skipped-by-drop' | 'healed-zombie' | 'recovered';
@@ -83,7 +83,7 @@ export function createRefundsJudge(
   }
 
   function judge(refund: TrackedRefund, state: RefundState, endUs: Micros): void {
-    if (refund.state === state) return;
+    if (refund.state === state && state !== 'repeated') return;
     refund.state = state;
     if (state === 'skipped') {
       skippedCount++;
@@ -91,11 +91,14 @@ export function createRefundsJudge(
     }
     const tags = listTags(refund, state);
     const explanation = explainRefund(refund, state, endUs, pollTimeoutUs);
-    const { op: id, node, at: startUs } = refund.invoked;
+    const { op, node, at } = refund.invoked;
+    // Its own outcome is final after two payments, so each further one is harm without a request.
+    const subject =
+      refund.paymentCount > 2
+        ? { id: `${op} ${refund.paymentCount}`, node: null, startUs: endUs }
+        : { id: op, node, startUs: at };
     report({
-      id,
-      node,
-      startUs,
+      ...subject,
       endUs,
       status: STATUSES[state],
       listTags: () => tags,
@@ -142,7 +145,7 @@ export function createRefundsJudge(
     const refund = findRefund(write);
     if (!refund) return;
     if (refund.paymentCount++ > 0) extraCount++;
-    if (refund.payments.length < 2) refund.payments.push(write);
+    if (refund.payments.push(write) > 2) refund.payments.shift();
     show(refund);
     judge(refund, refund.paymentCount > 1 ? 'repeated' : 'paid', at);
   }

@@ -34,6 +34,7 @@ const runs = [
   ...range(4).map((index) => play(4 + index / 4, { type: 'crash', node: 'A' }, 14)),
   play(3, { type: 'cut', link: 'A-database' }, 9, { type: 'repair' }, 6),
   play({ type: 'set', slider: 'loss', value: 40 }, 30),
+  play({ type: 'set', slider: 'work', value: 900 }, 30),
 ].flatMap(({ session, runs: recorded }) =>
   recorded.map((run, row) => ({ ...run, row, moment: (session.runs[row] as EndlessRun).getMoment() })),
 );
@@ -65,6 +66,9 @@ it('finds exactly the skipped and repeated refunds that the spec finds in the wh
     }
     const { extraCount, skippedCount, lag } = facts as RefundFacts;
     expect(extraCount).toBe(sum(traced, ({ repeats }) => repeats.length));
+    expect([...statuses.values()].filter((status) => status === 'wrong')).toHaveLength(
+      skippedCount + extraCount,
+    );
     expect(lag).toBe(traced.filter(({ isAhead }) => isAhead).length);
     if (run.row !== 0) expect(skippedCount).toBe(0);
     if (run.row !== 1) expect(extraCount).toBe(0);
@@ -83,7 +87,9 @@ function readRefund(trace: readonly Entry[], id: string, nowUs: number) {
     ({ sent }) => (sent.body as GroupMessages['write']).refund.offset === offset,
   );
   const payments = listWrites(trace, 'payments').filter((write) => getOffset(write) === offset);
-  const [first, second] = payments.map(({ event }) => writes.find(({ end }) => end?.event === event));
+  const [first, second] = payments
+    .slice(-2)
+    .map(({ event }) => writes.find(({ end }) => end?.event === event));
   const batches = list('batch').filter(({ sent }) =>
     (sent.body as GroupMessages['batch']).refunds.some((refund) => refund.offset === offset),
   );
@@ -130,7 +136,7 @@ function readRefund(trace: readonly Entry[], id: string, nowUs: number) {
       formatDuration(Number(timeout?.at) - older.at) === text,
     '(.) was replaced, but still paid it from its old batch': (name) =>
       isZombie && older?.to === name && timeout,
-    '(.) paid it a second time': (name) => second?.sent.from === name,
+    '(.) paid it again': (name) => second?.sent.from === name,
   };
   const tags = {
     'skipped-by-drop': isSkipped && drop,
@@ -156,12 +162,12 @@ it('says only what the raw trace shows, in its outcomes, tags, numbers and sente
       const { view } = outcome.moment;
       const { offset, count, tags, claims } = readRefund(
         run.trace.slice(0, view.entries),
-        outcome.id,
+        outcome.id.replace(/ \d+$/, ''),
         view.at,
       );
       checkClaims(text.replaceAll(`#${offset}`, '#N'), claims, seen);
       const unpaidStatus = text.includes('is past it') ? 'wrong' : 'unsynced';
-      const status = offset < 0 ? 'error' : [unpaidStatus, 'right', 'wrong'][count];
+      const status = offset < 0 ? 'error' : [unpaidStatus, 'right', 'wrong'][Math.min(count, 2)];
       expect([outcome.status, ...outcome.listTags()]).toEqual([status, status, ...tags]);
       if (status === 'wrong' && count === 0) {
         skippedCount++;

@@ -12,7 +12,7 @@ import scenario from '../scenarios/logs-and-consumers';
 import type { GroupMessages, GroupParams } from '../types';
 import { createRefundsJudge, type RefundFacts, type RefundTag } from './refunds-judge';
 import { endlessRefundsScene } from './refunds-scene';
-import { type EndlessDisk, roles } from './roles';
+import { type EndlessDisk, MAX_LAG, roles } from './roles';
 
 const ROUND_TRIP_MS = 300;
 const PARAMS = { ...consumerGroup.protocol.params, pollTimeoutUs: 4000 * ms } as unknown as GroupParams;
@@ -74,7 +74,7 @@ export const refunds: RunningSystem<RefundFacts, RefundTag> = {
   gauges: {
     skipped: { isTotal: true, read: ({ skippedCount }) => readCount(skippedCount, 'failed') },
     extra: { isTotal: true, read: ({ extraCount }) => readCount(extraCount, 'failed') },
-    lag: { read: ({ lag }) => readCount(lag, 'plain') },
+    lag: { read: ({ lag }) => readCount(lag, lag < MAX_LAG ? 'plain' : 'waiting') },
   },
   sliders: {
     loss: createLossSlider(DATABASE_LINKS),

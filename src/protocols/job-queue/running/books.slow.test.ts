@@ -35,6 +35,8 @@ const runs = [
   ...range(10).map((seed) => playRandomly(books, DESIGNS, seed)),
   play({ type: 'set', slider: 'work', value: 2500 }),
   play({ type: 'set', slider: 'loss', value: 50 }),
+  play({ type: 'set', slider: 'timeout', value: 10_000 }, { type: 'cut', link: 'A-printer' }),
+  play({ type: 'cut', link: 'A-printer' }),
   play({ type: 'crash', node: 'A' }, { type: 'crash', node: 'B' }),
 ].flatMap(({ session, runs: recorded }) =>
   recorded.map((run, row) => ({ ...run, row, moment: (session.runs[row] as EndlessRun).getMoment() })),
@@ -110,24 +112,28 @@ function readOrder(trace: readonly Entry[], number: number, nowUs: number) {
     list('job', other)
       .slice(1)
       .some((rerun) => isRerunFirst(other, rerun));
+  const couldFinish =
+    !['job', 'print', 'printed', 'delete'].some((kind) => findDrop(kind)) &&
+    (!hasCrashed || list('delete').some(({ sent }) => isBeforeExpiry(sent)));
   const isWait = (text: string) => formatDuration(nowUs - orderedAt) === text;
   const facts: Record<string, (...groups: string[]) => unknown> = {
     'The queue already held (\\d) jobs, which is its limit, so it rejected #N': (text) =>
       !accepted.includes(number) &&
       accepted.filter((other) => listArrived('delete', other).length === 0).length === Number(text),
     'Worker (.) crashed': (name) => name === worker && (hasCrashed || job?.fate === 'receiver down'),
-    'Worker (.) was only slow': (name) =>
-      name === worker &&
-      !['job', 'print', 'printed', 'delete'].some((kind) => findDrop(kind)) &&
-      (!hasCrashed || list('delete').some(({ sent }) => isBeforeExpiry(sent))),
+    'Worker (.) was only slow': (name) => name === worker && couldFinish,
     'The “(job|ok)” for (.) (got lost|hit the cut link)': (kind, name, fate) =>
       name === worker && findDrop(kind === 'ok' ? 'printed' : kind, fate),
     '(.)’s “?(print|delete|heartbeat)”? (got lost|hit the cut link)': (name, kind, fate) =>
-      name === worker && findDrop(kind, fate),
+      name === worker && findDrop(kind, fate) && (kind !== 'heartbeat' || couldFinish),
     'the timeout of (\\d+ s) ran out': (text) =>
       formatDuration(Number(expiry?.at) - Number(timer?.at)) === text,
     '(.)’s “print” never arrived, but its heartbeats keep #N hidden from the other worker': (name) =>
-      name === worker && !expiry && Number(timer?.at) > Number(findDrop('print')?.end?.at),
+      name === worker &&
+      !expiry &&
+      Number(timer?.at) > Number(findDrop('print')?.end?.at) &&
+      timer?.type === 'timer set' &&
+      nowUs > Number(job?.sent.at) + timer.delayUs,
     'A worker reran #(\\d+) first, although nothing had failed': (other) => hasRival(Number(other)),
     'After ([\\d.]+ m?s), #N has no book yet': (text) => count === 0 && isWait(text),
     'Book #N was printed ([\\d.]+ m?s) after the order': (text) =>

@@ -42,8 +42,11 @@ type LaneMark = Explanation['marks'][number];
 /** Heartbeats hold a job once they have restarted its timeout this long after its “print” was dropped. */
 const MIN_HELD_US = 1_000_000;
 
-export const isHeld = ({ failure, timer }: Run): boolean =>
-  failure?.type === 'dropped' && failure.kind === 'print' && (timer?.at ?? 0) - failure.at >= MIN_HELD_US;
+/** Returns whether only heartbeats still hide a job whose “print” was dropped: its first timeout would have run out. */
+export function isHeld({ sent, failure, timer }: Run): boolean {
+  if (!timer || failure?.type !== 'dropped' || failure.kind !== 'print') return false;
+  return timer.at - failure.at >= MIN_HELD_US && timer.at - sent.at > timer.delayUs;
+}
 
 function describeFailure({ sent }: Run, failure: EntryOf<'dropped' | 'crashed'>): string {
   if (failure.type === 'crashed' || failure.reason === 'receiver down') return `Worker ${sent.to} crashed`;
@@ -55,7 +58,8 @@ function describeFailure({ sent }: Run, failure: EntryOf<'dropped' | 'crashed'>)
 /** Says why a timeout runs out now. */
 export function describeExpiry(run: Run): string {
   const timeout = formatDuration(run.timer?.delayUs ?? 0);
-  const failure = run.lostHeartbeat ?? run.failure;
+  // After any other failure, the timeout would run out even with every heartbeat.
+  const failure = run.failure ?? run.lostHeartbeat;
   const cause = failure ? describeFailure(run, failure) : `Worker ${run.sent.to} was only slow`;
   return `${cause}, and the timeout of ${timeout} ran out.`;
 }

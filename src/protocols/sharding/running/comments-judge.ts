@@ -19,6 +19,8 @@ export type CommentTag = Status | 'neighbour' | 'new-neighbour' | 'quiet-page-fa
 export interface CommentFacts {
   /** Comments whose rejection reached the app. */
   readonly rejectedCount: number;
+  /** Comments without an answer, which may have been saved. */
+  readonly unansweredCount: number;
   readonly failedPageCount: number;
 }
 
@@ -36,6 +38,7 @@ export function createCommentsJudge(
   const flights = new Map<string, TrackedRequest>();
   const queues = new Map<string, readonly TrackedRequest[]>();
   let rejectedCount = 0;
+  let unansweredCount = 0;
   let failedPageCount = 0;
 
   function listTags(request: TrackedRequest, end: RequestEnd): CommentTag[] {
@@ -52,6 +55,7 @@ export function createCommentsJudge(
     const { op: id, node, at: startUs } = request.invoked;
     requests.delete(getRequestId(id));
     if (end === 'rejected') rejectedCount++;
+    if (end === 'timeout' && !request.isPage) unansweredCount++;
     if (end === 'timeout' && request.isPage) failedPageCount++;
     const tags = listTags(request, end);
     const explain = () => explainRequest(request, end, endUs);
@@ -103,6 +107,6 @@ export function createCommentsJudge(
         queues.delete(String(entry.node));
       }
     },
-    getFacts: () => ({ rejectedCount, failedPageCount }),
+    getFacts: () => ({ rejectedCount, unansweredCount, failedPageCount }),
   };
 }

@@ -12,10 +12,12 @@ import type { PageMessages } from './roles';
 
 function drawApp({ view, at }: SceneRun): Mark[] {
   const node = 'app';
-  const { shardKey, shards } = getRunParams<ShardingParams>(view);
+  const { shardKey, shards, parts } = getRunParams<ShardingParams>(view);
+  const split: Mark[] = parts > 1 ? [{ type: 'text', at: at(node, 0, 42), text: '★: B or C', size: 14 }] : [];
   return [
     { type: 'text', node, at: at(node, 0, -10), text: 'App', size: 16 },
     { type: 'text', node, at: at(node, 0, 11), text: `${shardKey} % ${shards}`, size: 14, isLight: true },
+    ...split,
   ];
 }
 

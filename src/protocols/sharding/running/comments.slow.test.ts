@@ -29,13 +29,13 @@ function play(load: number, hot: number, gaps: number, designs = DESIGNS, ...cha
   recording.session.apply({ type: 'set', slider: 'hot', value: hot });
   recording.waitGaps(gaps);
   for (const change of changes) recording.session.apply(change);
-  recording.waitGaps(8);
+  recording.waitGaps(12);
   return recording;
 }
 
 const runs = [
   ...range(12).map((seed) => playRandomly(comments, DESIGNS, seed)),
-  play(140, 70, 30, DESIGNS, { type: 'crash', node: 'shard1' }),
+  play(140, 70, 45, DESIGNS, { type: 'crash', node: 'shard1' }),
 ].flatMap(({ session, runs: recorded }) =>
   recorded.map((run, row) => ({ ...run, row, nowUs: session.nowUs })),
 );
@@ -147,7 +147,7 @@ it('says only what the raw trace shows, in its outcomes, tags, numbers and sente
   const known = new Set<string>();
   for (const { trace, outcomes } of runs) {
     const readRequest = createOracle(trace);
-    const counts = { rejectedCount: 0, failedPageCount: 0 };
+    const counts = { rejectedCount: 0, unansweredCount: 0, failedPageCount: 0 };
     for (const [outcome, text] of outcomes) {
       const { id, startUs, endUs, status, moment } = outcome;
       const { tags, claims, isRejected, isFailedPage } = readRequest(
@@ -157,6 +157,7 @@ it('says only what the raw trace shows, in its outcomes, tags, numbers and sente
       checkClaims(text, claims, seen);
       const expected = Object.entries(tags).flatMap(([tag, isSet]) => (isSet ? tag : []));
       counts.rejectedCount += Number(isRejected);
+      counts.unansweredCount += Number(tags.unknown);
       counts.failedPageCount += Number(isFailedPage);
       expect([status, outcome.listTags(), moment.facts]).toEqual([expected[0], expected, counts]);
       for (const tag of expected) seen.add(tag);

@@ -17,12 +17,12 @@ import { commentsScene } from './comments-scene';
 import { formatVideo } from './explain-request';
 import { type PageDisk, type PageMessages, roles } from './roles';
 
-const GAP_US = 30 * ms;
+const GAP_US = 20 * ms;
 const PARAMS = sharding.protocol.params as unknown as ShardingParams;
 const LINKS = range(PARAMS.shards).map((index) => ['app', `shard${index}`] as const);
 /** The videos whose pages are opened in turn: ★, and a quiet one of each shard. */
 const PAGES = [VIRAL_VIDEO, 1, 2, 3];
-const GAPS_PER_PAGE = 2;
+const GAPS_PER_PAGE = 3;
 const PAGE_MESSAGES: Readonly<Record<string, string>> = { read: 'read', rows: 'rows' };
 
 const readCount = (value: number): Reading => ({
@@ -71,7 +71,7 @@ export const comments: RunningSystem<CommentFacts, CommentTag> = {
     ...(scenario as Scenario),
     nodes: (scenario as Scenario).nodes.slice(0, 1 + PARAMS.shards),
     links: LINKS.map(([a, b]) => link(a, b, constantLatency(25 * ms))) as Scenario['links'],
-    playbackUsPerSecond: 60 * ms,
+    playbackUsPerSecond: 50 * ms,
     workload: [],
     script: [],
     knobs: [],
@@ -87,6 +87,7 @@ export const comments: RunningSystem<CommentFacts, CommentTag> = {
   actions: {},
   gauges: {
     rejected: { isTotal: true, read: ({ rejectedCount }) => readCount(rejectedCount) },
+    unanswered: { isTotal: true, read: ({ unansweredCount }) => readCount(unansweredCount) },
     pages: { isTotal: true, read: ({ failedPageCount }) => readCount(failedPageCount) },
   },
   sliders: {
