@@ -117,17 +117,18 @@ describe.each(PLAYGROUNDS)('the playground of %s', (_, playground) => {
     }
   });
 
-  it('loses the same messages in every row', () => {
-    const { session, runs, waitGaps } = recordSession(system, rows);
-    session.apply({ type: 'set', slider: 'loss', value: 50 });
-    waitGaps(60);
-    const fates = rollup(
-      runs.flatMap(({ trace }) => traceMessages(trace)).filter(({ end }) => end),
-      (messages) => [...new Set(messages.map(({ fate }) => fate))].join(),
-      ({ sent }) => `${sent.from} ${sent.to} ${sent.at}`,
-    );
-    expect(new Set(fates.values())).toEqual(new Set(['delivered', 'lost']));
-  });
+  if (system.sliders.loss)
+    it('loses the same messages in every row', () => {
+      const { session, runs, waitGaps } = recordSession(system, rows);
+      session.apply({ type: 'set', slider: 'loss', value: 50 });
+      waitGaps(60);
+      const fates = rollup(
+        runs.flatMap(({ trace }) => traceMessages(trace)).filter(({ end }) => end),
+        (messages) => [...new Set(messages.map(({ fate }) => fate))].join(),
+        ({ sent }) => `${sent.from} ${sent.to} ${sent.at}`,
+      );
+      expect(new Set(fates.values())).toEqual(new Set(['delivered', 'lost']));
+    });
 
   it('runs the same at any frame rate', () => {
     const [coarse, fine] = [system.gapUs, 3331].map((frameUs) => {

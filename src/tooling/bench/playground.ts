@@ -145,7 +145,8 @@ async function measurePage(
 
 export async function* run(): AsyncIterable<ReportRow> {
   const getUrl = (slug: string) => new URL(`${slug}/playground.ts`, lessons);
-  const slugs = readdirSync(lessons).filter((slug) => !slug.includes('.') && existsSync(getUrl(slug)));
+  const chosen = process.env.FAULTLINE_BENCH_LESSONS?.split(',') ?? readdirSync(lessons);
+  const slugs = chosen.filter((slug) => !slug.includes('.') && existsSync(getUrl(slug)));
   const playgrounds = new Map<string, Playground>();
   for (const slug of slugs) playgrounds.set(slug, (await import(getUrl(slug).href)).default);
   for (const [slug, playground] of playgrounds) {

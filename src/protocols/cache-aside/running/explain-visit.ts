@@ -25,7 +25,7 @@ export interface PriceChange {
 }
 
 /** A set that reached the cache. */
-export interface Fill {
+interface Fill {
   readonly price: number;
   readonly set: Flight;
   /** A newer price's change, whose delete had arrived before the set. */

@@ -15,7 +15,7 @@ const REPLY_TIMEOUT_US = 4_000_000;
 
 /** `delivery` counts from 1. Every job before `oldest` has been deleted, and so printed. */
 export type Delivery = { readonly number: number; readonly delivery: number; readonly oldest: number };
-export type QueuedJob = { readonly number: number; delivery: number; isHidden: boolean };
+type QueuedJob = { readonly number: number; delivery: number; isHidden: boolean };
 
 export type StreamMessages = { poll: null } & Record<
   'job' | 'heartbeat' | 'delete' | 'print' | 'printed',

@@ -80,8 +80,7 @@ function explainFlood({ calls }: Period): Explanation {
 
 function describeFate({ end }: LoggedMessage): string {
   if (end?.type !== 'dropped') return 'found room';
-  if (end.reason === 'receiver down') return 'found the service down';
-  return end.reason === 'cut' ? 'hit the cut' : 'got lost';
+  return end.reason === 'cut' ? 'hit the cut' : 'found the service down';
 }
 
 function explainOffline({ calls }: Period, { atUs, phones }: Ending): Explanation {

@@ -146,7 +146,6 @@ function rebuildSecond(read: ReturnType<typeof readTrace>, { id }: KeptOutcome) 
     'found room': 'delivered',
     'found the service down': 'receiver down',
     'hit the cut': 'cut',
-    'got lost': 'lost',
   };
   const claims: Claim[] = [
     [

@@ -3,7 +3,6 @@
  * `backoffBaseUs`. A phone never gives up, so a bar of the strip is not a request, but one second.
  */
 
-import { createLossSlider } from '#/engine/running/network-sliders';
 import type { RunningSystem } from '#/engine/running/running-system';
 import { constantLatency, link } from '#/engine/scenario/builders';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
@@ -122,16 +121,6 @@ export const herd: RunningSystem<HerdFacts, HerdTag> = {
       isSetting: true,
       format: (seconds) => `${seconds} s`,
       getCommands: (seconds) => [{ verb: 'set', param: 'firstCallJitterUs', value: seconds * second }],
-    },
-    // Messages that leave together are lost together, so this is no share of the calls.
-    loss: {
-      ...createLossSlider([LINK]),
-      label: 'Link downtime',
-      max: 50,
-      describeLimit: ({ loss = 0 }) => ({
-        text: 'A failing link loses whole waves, so luck affects the rows.',
-        isCrossed: loss > 0,
-      }),
     },
   },
   crashable: { service: [0, 52] },
