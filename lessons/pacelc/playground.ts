@@ -1,29 +1,52 @@
 import { definePlayground } from '#/course/author';
-import { prices } from '#/protocols/register/running/prices';
+import { createPrices } from '#/protocols/register/running/prices';
+
+const ONE_COPY = {
+  id: 'one',
+  label: 'W 1, R 1',
+  rule: 'A write waits for no other city, and a read uses only its own city’s copy.',
+  params: { writeQuorum: 1, readQuorum: 1 },
+};
+const YOURS = {
+  id: 'yours',
+  label: 'Your W {w}, R {r}',
+  rule: 'A write waits for W copies, and a read for R. The copy in its own city counts.',
+  params: {},
+  ownSliders: ['w', 'r'],
+};
 
 export default definePlayground({
-  system: prices,
+  system: createPrices(3),
   rows: [
-    {
-      id: 'one',
-      label: 'W 1, R 1',
-      rule: 'A write waits for no other city, and a read uses only its own city’s copy.',
-      params: { writeQuorum: 1, readQuorum: 1 },
-    },
+    ONE_COPY,
     {
       id: 'two',
       label: 'W 2, R 2',
       rule: 'A write and a read each wait for one more city.',
       params: { writeQuorum: 2, readQuorum: 2 },
     },
-    {
-      id: 'yours',
-      label: 'Your W {w}, R {r}',
-      rule: 'A write waits for W copies, and a read for R. The copy in its own city counts.',
-      params: {},
-      ownSliders: ['w', 'r'],
-    },
+    YOURS,
   ],
+  sizes: {
+    label: 'Replicas',
+    own: 3,
+    larger: [
+      {
+        size: 5,
+        system: createPrices(5),
+        rows: [
+          ONE_COPY,
+          {
+            id: 'three',
+            label: 'W 3, R 3',
+            rule: 'A write and a read each wait for two more cities: a majority of the five.',
+            params: { writeQuorum: 3, readQuorum: 3 },
+          },
+          YOURS,
+        ],
+      },
+    ],
+  },
   sliders: ['delay', 'w', 'r'],
   meters: [
     { type: 'wrong', label: 'stale' },

@@ -9,7 +9,7 @@ import {
 } from '#/engine/running/random-play.fixture';
 import { getLinkId, KEPT_GAPS } from '#/engine/running/session';
 import { traceMessages } from '#/engine/running/trace-oracle.fixture';
-import { startSession } from './playground';
+import { resizePlayground, startSession } from './playground';
 import { PLAYGROUNDS } from './playgrounds.fixture';
 import { readLanes } from './read-lanes';
 import { readMeter } from './read-meter';
@@ -19,7 +19,20 @@ import { formatSettings, parseSettings } from './settings-link';
 const MAX_EVENTS_PER_SECOND = 150;
 const MAX_OPEN_GAPS = 12;
 
-describe.each(PLAYGROUNDS)('the playground of %s', (_, playground) => {
+const LARGER = PLAYGROUNDS.flatMap(([slug, playground]) =>
+  (playground.sizes?.larger ?? []).map(
+    ({ size }) => [`${slug}-${size}`, resizePlayground(playground, size)] as const,
+  ),
+);
+
+// `verifyPlayground` checks this of a lesson's own size.
+it.each(LARGER)('the playground of %s starts healthy, and has its lesson’s sliders', (_, playground) => {
+  for (const { outcomes } of startSession(playground).runs)
+    expect(new Set(outcomes.map(({ status }) => status))).toEqual(new Set(['right']));
+  expect(Object.keys(playground.system.sliders)).toEqual(expect.arrayContaining([...playground.sliders]));
+});
+
+describe.each([...PLAYGROUNDS, ...LARGER])('the playground of %s', (_, playground) => {
   const { system, rows, meters } = playground;
 
   it('shows the numbers that its outcomes give, and can draw every request', () => {

@@ -2,9 +2,17 @@
 
 import { greatest } from 'd3-array';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
-import type { Entry, EntryOf, Micros, Params } from '#/engine/sim';
+import type { Entry, EntryOf, Micros } from '#/engine/sim';
 import { LEADERSHIPS } from '../disk';
-import { ElectionLog, isYes, type Leadership, type LoggedMessage } from './election-log';
+import type { RaftMessages } from '../types';
+import {
+  countNeeded,
+  ElectionLog,
+  getTerm,
+  isYes,
+  type Leadership,
+  type LoggedMessage,
+} from './election-log';
 import {
   type Answer,
   type Arrival,
@@ -25,7 +33,7 @@ export interface ElectionFacts {
   readonly lastWonTerm: number;
   /** The terms that more than one server has won. */
   readonly doubleTermCount: number;
-  /** Since the first election, the time without a leader that another server could follow, up to `leaderlessFromUs` if there is none now. */
+  /** Since the first election, the time without a leader that a majority could follow, up to `leaderlessFromUs` if there is none now. */
   readonly leaderlessUs: Micros;
   readonly leaderlessFromUs: Micros | null;
   /** How the latest request ended, and the server that answered it. */
@@ -35,11 +43,13 @@ export interface ElectionFacts {
 /** The entries that can change a role, a term or a link. */
 const CHANGES: readonly Entry['type'][] = ['persisted', 'crashed', 'restarted', 'command'];
 
+const getRound = ({ sent }: LoggedMessage): number => (sent.body as RaftMessages['Appended']).round;
+
 export function createElectionJudge(
-  _: Params,
+  servers: readonly string[],
   report: (outcome: Outcome<ElectionTag>) => void,
 ): RunningJudge<ElectionFacts> {
-  const log = new ElectionLog();
+  const log = new ElectionLog(servers);
   const cuts = new Set<string>();
   let facts: ElectionFacts = {
     leaders: [],
@@ -53,12 +63,12 @@ export function createElectionJudge(
   let arrival: Arrival | null = null;
   let answer: Answer | null = null;
 
-  /** Whether a leader has a link to a running server that is in no later term. */
+  /** Whether a leader has links to enough running servers that are in no later term. */
   const hasMajority = ({ node, term }: ElectionFacts['leaders'][number]) =>
-    log.servers.some(
+    log.servers.filter(
       (other) =>
         other.node !== node && other.isUp && other.term <= term && !cuts.has(`${node} ${other.node}`),
-    );
+    ).length >= countNeeded(servers.length);
 
   function onLinkCommand({ command }: EntryOf<'command'>): void {
     if (command.verb !== 'cut' && command.verb !== 'heal') return;
@@ -91,7 +101,7 @@ export function createElectionJudge(
       startUs: win.at,
       endUs: win.at,
       status: 'wrong',
-      listTags: () => (second.deciding ? ['wrong', 'forgotten vote'] : ['wrong']),
+      listTags: () => (second.granted.length > 0 ? ['wrong', 'forgotten vote'] : ['wrong']),
       explain: () => explainTwoWinners(first, second),
     });
   }
@@ -132,11 +142,21 @@ export function createElectionJudge(
     const attempt = attempts.find((other) => other.leadership === leadership);
     if (kind === 'AppendEntries' && delivered.sent.kind === 'request') {
       if (attempt) attempt.heartbeats.push(message);
-      else attempts.push({ leadership, request: delivered, heartbeats: [message] });
+      else attempts.push({ leadership, request: delivered, heartbeats: [message], confirmations: [] });
     }
     if (kind === 'AppendEntries' || !attempt || (body as { call?: string }).call !== invoked.op) return;
     const others = log.listLeaders().filter((other) => other !== leadership);
-    answer ??= { attempt, confirmation: delivered, message, others };
+    answer ??= { attempt, message, others };
+  }
+
+  /** A reply to a later heartbeat confirms a leader too. */
+  function onHeartbeatReply(reply: LoggedMessage, { attempts }: Arrival): void {
+    const { from, to } = reply.sent;
+    const attempt = attempts.find(({ leadership }) => leadership === log.getServer(to)?.leadership);
+    if (!attempt || getTerm(reply) !== attempt.leadership.term) return;
+    const isNew = attempt.confirmations.every(({ sent }) => sent.from !== from);
+    if (isNew && getRound(reply) >= getRound(attempt.heartbeats[0] as LoggedMessage))
+      attempt.confirmations.push(reply);
   }
 
   function onCompleted(end: EntryOf<'completed' | 'late'>, request: Arrival): void {
@@ -172,6 +192,8 @@ export function createElectionJudge(
       else if (entry.type === 'invoked') onInvoked(entry);
       else if (!arrival) return;
       else if (sent) onSent(sent, arrival);
+      else if (entry.type === 'delivered' && entry.kind === 'Appended')
+        onHeartbeatReply(log.delivered as LoggedMessage, arrival);
       else if (entry.type === 'completed') onCompleted(entry, arrival);
       else if ((entry.type === 'delivered' || entry.type === 'dropped') && entry.kind === 'request')
         onRequestEnded(arrival);

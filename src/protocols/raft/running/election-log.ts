@@ -1,4 +1,4 @@
-/** Rebuilds the roles, votes and leaderships of three servers from a trace, and keeps only what can still matter. */
+/** Rebuilds the roles, votes and leaderships of some servers from a trace, and keeps only what can still matter. */
 
 import { asMessage } from '#/engine/contracts/selectors';
 import { getMessageKey } from '#/engine/running/message-key';
@@ -7,7 +7,10 @@ import { LEADERSHIPS, TERM_AND_VOTE } from '../disk';
 import { ELECTION_TIMER } from '../term-and-timers';
 import type { RaftMessages, TermAndVote } from '../types';
 
-export const SERVERS = ['S1', 'S2', 'S3'];
+export type ServerCount = 3 | 5;
+
+/** Returns how many others a server needs for a majority. */
+export const countNeeded = (serverCount: number): number => Math.floor(serverCount / 2);
 
 /** A server that lags behind can win an old term later. The winners of this many terms after its own are kept. */
 const KEPT_TERMS = 64;
@@ -27,6 +30,8 @@ export interface Candidacy {
   /** The heartbeats for this server that were dropped while its timer ran. */
   readonly missed: readonly LoggedMessage[];
   readonly requests: LoggedMessage[];
+  /** The requests whose votes it has counted, in that order. */
+  readonly granted: LoggedMessage[];
   win?: Entry;
 }
 
@@ -38,8 +43,6 @@ export interface Vote {
 
 export interface Leadership extends Candidacy {
   win: Entry;
-  /** The request that won the deciding vote. A server that wins alone has none. */
-  readonly deciding: LoggedMessage | undefined;
   /** A crash, or the write with which it stepped down, with the message and the election that brought the higher term. */
   end?: { readonly entry: Entry; readonly news?: LoggedMessage; readonly origin?: Candidacy };
 }
@@ -63,15 +66,7 @@ export const isYes = (reply: LoggedMessage | undefined): boolean =>
   (reply?.sent.body as RaftMessages['Vote'] | undefined)?.voteGranted === true;
 
 export class ElectionLog {
-  readonly servers: readonly LoggedServer[] = SERVERS.map((node) => ({
-    node,
-    isUp: true,
-    term: 0,
-    candidacy: null,
-    leadership: null,
-    vote: null,
-    missed: [],
-  }));
+  readonly servers: readonly LoggedServer[];
   /** By term, in the order in which they won. */
   readonly winners = new Map<number, Leadership[]>();
   /** The leadership that ended last. */
@@ -82,8 +77,20 @@ export class ElectionLog {
   private deliveredOrigin: Candidacy | undefined;
   private readonly inFlight = new Map<string, { message: LoggedMessage; origin: Candidacy | undefined }>();
 
+  constructor(private readonly ids: readonly string[]) {
+    this.servers = ids.map((node) => ({
+      node,
+      isUp: true,
+      term: 0,
+      candidacy: null,
+      leadership: null,
+      vote: null,
+      missed: [],
+    }));
+  }
+
   getServer(node: string | null): LoggedServer | undefined {
-    return this.servers[SERVERS.indexOf(node ?? '')];
+    return this.servers[this.ids.indexOf(node ?? '')];
   }
 
   listLeaders(): Leadership[] {
@@ -104,7 +111,7 @@ export class ElectionLog {
     if (entry.type === 'timer set' && entry.name === ELECTION_TIMER) server.missed = [];
     else if (entry.type === 'timer fired' && entry.name === ELECTION_TIMER) {
       const { node, missed } = server;
-      const candidacy = { node, term: ++server.term, timeout: entry, missed, requests: [] };
+      const candidacy = { node, term: ++server.term, timeout: entry, missed, requests: [], granted: [] };
       server.candidacy = candidacy;
       server.origin = candidacy;
       server.vote = { candidacy };
@@ -138,10 +145,9 @@ export class ElectionLog {
 
   private onWin(server: LoggedServer, win: Entry): void {
     const candidacy = server.candidacy as Candidacy;
-    const deciding = candidacy.requests.find(({ reply }) => reply === this.delivered);
     candidacy.win = win;
     server.candidacy = null;
-    server.leadership = { ...candidacy, win, deciding };
+    server.leadership = { ...candidacy, win };
     this.winners.set(server.term, [...(this.winners.get(server.term) ?? []), server.leadership]);
     for (const term of this.winners.keys())
       if (!this.servers.some((other) => other.term <= term && term <= other.term + KEPT_TERMS))
@@ -174,6 +180,8 @@ export class ElectionLog {
     }
     const receiver = this.getServer(end.to);
     const { kind, body } = asMessage<RaftMessages>(message.sent);
+    const request = receiver?.candidacy?.requests.find(({ reply }) => reply === message);
+    if (request && end.type === 'delivered' && isYes(message)) receiver?.candidacy?.granted.push(request);
     if (kind !== 'AppendEntries' || !receiver?.isUp) return;
     if (end.type === 'delivered' && body.term === receiver.term) receiver.candidacy = null;
     // A leader has no timer that would clear the list.

@@ -9,6 +9,7 @@ import {
   type RecordedRun,
   recordSession,
 } from '#/engine/running/random-play.fixture';
+import type { RunningSystem } from '#/engine/running/running-system';
 import { getLinkId, Session } from '#/engine/running/session';
 import {
   type Claim,
@@ -25,14 +26,25 @@ import { second } from '#/engine/units';
 import { findTwoLeaders, type Leader } from '../safety';
 import type { ServerState } from '../state';
 import type { ElectionFacts } from './election-judge';
-import { elections } from './elections';
+import { createElections } from './elections';
 
 const DESIGNS = [{ params: {} }, { params: { mutant: 'forgets-vote' } }, { params: { winsAlone: true } }];
-const SERVERS = ['S1', 'S2', 'S3'];
+const elections = createElections(3);
+const fiveServers = createElections(5);
 const CLIENT_DELAY_US = 10_000;
 /** In the last, a winner restarts and votes for its rival, which is rare. */
 const SEEDS = [...range(150), 262];
-const plays = SEEDS.map((seed) => playRandomly(elections, DESIGNS, seed));
+const SIZES = [
+  { servers: ['S1', 'S2', 'S3'], majority: 2, system: elections, seeds: SEEDS },
+  {
+    servers: ['S1', 'S2', 'S3', 'S4', 'S5'],
+    majority: 3,
+    system: fiveServers,
+    seeds: [...range(12), 29, 129],
+  },
+];
+/** Of five servers, only S1 reaches both pairs. */
+const BETWEEN_PAIRS = ['S2-S4', 'S2-S5', 'S3-S4', 'S3-S5'];
 
 type Fields = { term: number; currentTerm: number; voteGranted?: boolean; success?: boolean };
 const read = (entry: Entry | undefined) =>
@@ -42,7 +54,7 @@ const isTermWrite = (entry: Entry) => entry.type === 'persisted' && entry.key ==
 const getFacts = (run: EndlessRun | undefined) => run?.getMoment().facts as ElectionFacts;
 
 /** Answers questions about the moment before an entry, by searching the raw trace. */
-function createOracle(trace: readonly Entry[]) {
+function createOracle(trace: readonly Entry[], servers: readonly string[]) {
   const messages = traceMessages(trace);
   const changes = trace.filter(
     (entry) => isWin(entry) || isTermWrite(entry) || entry.type === 'crashed' || entry.type === 'restarted',
@@ -56,13 +68,14 @@ function createOracle(trace: readonly Entry[]) {
   const listSent = (from: string, kind: string, term: number) =>
     messages.filter(({ sent }) => sent.from === from && sent.kind === kind && read(sent).term === term);
   return {
+    servers,
     trace,
     messages,
     changes,
     findLast,
     getLedTerm,
     listSent,
-    listLeaders: (before: number) => SERVERS.filter((node) => getLedTerm(node, before) !== null),
+    listLeaders: (before: number) => servers.filter((node) => getLedTerm(node, before) !== null),
     isDown: (node: string, before: number) => findLast(node, before)?.type === 'crashed',
     findWin: (node: string, term: number) =>
       findLast(node, Infinity, (one) => isWin(one) && read(one).term === term),
@@ -155,26 +168,40 @@ function readRequest({ trace, messages }: Oracle, { id }: KeptOutcome) {
   };
 }
 
+/** Lists the servers whose replies to a request's heartbeats, or to later ones, a leader had before an entry. */
+function listConfirmers(oracle: Oracle, outcome: KeptOutcome, leader: string, before: number): string[] {
+  const arrived = readRequest(oracle, outcome).ofCall.find(({ sent }) => sent.to === leader)?.end as Entry;
+  const replies = oracle
+    .listSent(leader, 'AppendEntries', oracle.getLedTerm(leader, arrived.id) ?? 0)
+    .filter(({ sent }) => sent.id > arrived.id && sent.id < before)
+    .flatMap((heartbeat) => oracle.findReply(heartbeat) ?? [])
+    .filter(({ sent, end, fate }) => read(sent).success && fate === 'delivered' && Number(end?.id) < before);
+  return [...new Set(replies.map(({ sent }) => sent.from))].sort();
+}
+
 function listAnswerClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
-  const { trace, getLedTerm } = oracle;
+  const { servers, trace, getLedTerm } = oracle;
   const { answer } = readRequest(oracle, outcome);
   const answerId = answer?.id ?? 0;
   const ledTerm = getLedTerm(answer?.from ?? '', answerId) ?? 0;
   return [
     [
-      /(S\d) led term (\d+), and answered once (S\d) had confirmed that/,
-      (node, term, helper) => {
+      /(S\d) led term (\d+), and answered once (S\d(?: and S\d)?) had confirmed that/,
+      (node, term, helpers) => {
         expect([node, +term]).toEqual([answer?.from, ledTerm]);
-        expect(trace.find(({ event }) => event === answer?.event)).toMatchObject({
-          kind: 'Appended',
-          from: helper,
-          body: { term: ledTerm, success: true },
-        });
+        expect(splitNames(helpers)).toEqual(listConfirmers(oracle, outcome, node, answerId));
+        expect(2 * splitNames(helpers).length + 1).toBe(servers.length);
+        expect(trace.find(({ event }) => event === answer?.event)).toMatchObject({ kind: 'Appended' });
       },
     ],
     [
-      /But (S\d) led term (\d+) too. Only a higher term makes a leader step down/,
-      (node, term) => expect([getLedTerm(node, answerId), +term]).toEqual([ledTerm, ledTerm]),
+      /But (S[S\d, and]+?) led term (\d+) too. Only a higher term makes a leader step down/,
+      (names, term) => {
+        const rivals = servers.filter(
+          (node) => node !== answer?.from && getLedTerm(node, answerId) === +term,
+        );
+        expect([splitNames(names), +term]).toEqual([rivals, ledTerm]);
+      },
     ],
     [
       /(S\d) believed that it led term (\d+): leaders of different terms are allowed/,
@@ -186,6 +213,7 @@ function listAnswerClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
 function listFailureClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
   const { trace, messages, changes, getLedTerm, listLeaders, listSent, findReply, findTimeout, isDown } =
     oracle;
+  const { servers } = oracle;
   const { ofCall, arrived, done } = readRequest(oracle, outcome);
   const getFate = (message: TracedMessage | undefined) =>
     message && ((message.end?.id ?? Infinity) < done.id ? message.fate : 'under way');
@@ -227,75 +255,96 @@ function listFailureClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
         (entry) => isWin(entry) && read(entry).term === term && splitNames(names).includes(entry.node ?? ''),
       ),
     ).toEqual([]);
+    const voters = servers.filter((node) =>
+      splitNames(names).some((name) => name === node || oracle.findYes(node, name, term)),
+    );
+    expect(2 * voters.length).toBeGreaterThan(servers.length);
     const times = splitNames(names).map((node) => findTimeout(node, term)?.at);
     expect(times).not.toContain(undefined);
     return new Set(times).size;
   };
+  /** `#` stands for one server or several, of each of which the claim must hold. */
+  const ofEach = (pattern: string, check: (node: string, ...groups: string[]) => void): Claim => [
+    new RegExp(pattern.replace('#', '(S\\d(?:(?:, S\\d)* and S\\d)?)')),
+    (names, ...groups) => {
+      for (const node of splitNames(names)) check(node, ...groups);
+    },
+  ];
   return [
     [/No server led when Alice asked/, () => expect(listLeaders(arrived.id)).toEqual([])],
     [
-      /(S[S\d, and]+?) (?:each )?led term (\d+), but needed a second server to confirm that/,
-      (names, term) =>
-        expect(splitNames(names)).toEqual(SERVERS.filter((node) => getLedTerm(node, arrived.id) === +term)),
-    ],
-    [
-      /(S\d) sent heartbeats, but/,
-      (node) => {
-        const event = ofCall.find(({ sent }) => sent.to === node)?.end?.event;
-        asks = messages.filter(({ sent }) => sent.event === event && sent.kind === 'AppendEntries');
-        expect(asks).toHaveLength(2);
+      /(S[S\d, and]+?) (?:each )?led term (\d+), but needed (a second server|2 more servers) to confirm that/,
+      (names, term, needed) => {
+        expect(splitNames(names)).toEqual(servers.filter((node) => getLedTerm(node, arrived.id) === +term));
+        expect(needed.startsWith('2') ? 5 : 3).toBe(servers.length);
       },
     ],
     [
-      /(S\d) asked for votes in term (\d+), but/,
-      (node, term) => {
+      /(S\d) sent heartbeats(?:, and (S\d) confirmed)?, but/,
+      (node, helper) => {
+        const event = ofCall.find(({ sent }) => sent.to === node)?.end?.event;
+        asks = messages.filter(({ sent }) => sent.event === event && sent.kind === 'AppendEntries');
+        expect(asks).toHaveLength(servers.length - 1);
+        if (helper) expect(listConfirmers(oracle, outcome, node, done.id)).toContain(helper);
+      },
+    ],
+    [
+      /(S\d) asked for votes in term (\d+)(?:, and (S\d) voted for it)?, but/,
+      (node, term, voter) => {
         asks = listSent(node, 'RequestVote', +term);
         expectInOrder(asks[1]?.sent, arrived);
         expect(oracle.findWin(node, +term)?.id ?? Infinity).toBeGreaterThan(done.id);
+        if (voter) expect(read(getReply(voter)).voteGranted).toBe(true);
       },
     ],
-    [
-      /(S\d) ignored it as a leader/,
-      (to) => {
-        expect(getFates(to)).toEqual(['delivered', undefined]);
-        expect(listLeaders(getAsk(to).end?.id ?? 0)).toContain(to);
-      },
-    ],
-    [/the link to (S\d) was cut/, (to) => expect(getFates(to)).toContain('cut')],
-    [
-      /(S\d) was down/,
-      (node) => {
-        const all = asks.flatMap((ask) => [ask, findReply(ask)]);
-        expect(all.filter((one) => one?.sent.to === node).map(getFate)).toContain('receiver down');
-      },
-    ],
-    [/(S\d)’s reply was lost/, (to) => expect(getFates(to)).toEqual(['delivered', 'lost'])],
-    [
-      /the heartbeat to (S\d) was lost/,
-      (to) => expect([getAsk(to).sent.kind, getFates(to)[0]]).toEqual(['AppendEntries', 'lost']),
-    ],
-    [
-      /the request to (S\d) was lost/,
-      (to) => expect([getAsk(to).sent.kind, getFates(to)[0]]).toEqual(['RequestVote', 'lost']),
-    ],
-    [/no reply from (S\d) had come yet/, (to) => expect(getFates(to)).toContain('under way')],
-    [/(S\d)’s reply was too late/, (to) => expect(read(getReply(to)).voteGranted).toBe(true)],
-    [
-      /(S\d) was already in term (\d+)/,
-      (to, term) =>
-        expect([read(getReply(to)).term, +term > read(getAsk(to).sent).term]).toEqual([+term, true]),
-    ],
-    [
-      /(S\d) had voted for (itself|S\d)/,
-      (to, other) => {
-        const { term } = read(getAsk(to).sent);
-        expectInOrder(
-          other === 'itself' ? findTimeout(to, term) : oracle.findYes(to, other, term),
-          getReply(to),
-        );
-        expect(read(getReply(to))).toEqual({ term, voteGranted: false });
-      },
-    ],
+    ofEach('# ignored it as (?:a leader|leaders)', (to) => {
+      expect(getFates(to)).toEqual(['delivered', undefined]);
+      expect(listLeaders(getAsk(to).end?.id ?? 0)).toContain(to);
+    }),
+    ofEach('the links? to # (?:was|were) cut', (to) => expect(getFates(to)).toContain('cut')),
+    ofEach('# (?:was|were) down', (node) => {
+      const all = asks.flatMap((ask) => [ask, findReply(ask)]);
+      expect(all.filter((one) => one?.sent.to === node).map(getFate)).toContain('receiver down');
+    }),
+    ofEach('the heartbeats? to # (?:was|were) lost', (to) =>
+      expect([getAsk(to).sent.kind, getFates(to)[0]]).toEqual(['AppendEntries', 'lost']),
+    ),
+    ofEach('the requests? to # (?:was|were) lost', (to) =>
+      expect([getAsk(to).sent.kind, getFates(to)[0]]).toEqual(['RequestVote', 'lost']),
+    ),
+    ofEach('(?:the replies of )?#(?:’s reply was| were) lost', (to) =>
+      expect(getFates(to)).toEqual(['delivered', 'lost']),
+    ),
+    ofEach('no reply from # had come yet', (to) => expect(getFates(to)).toContain('under way')),
+    ofEach('(?:the replies of )?#(?:’s reply was| were) too late', (to) => {
+      expect(read(getReply(to)).voteGranted).toBe(true);
+      // It came once the candidate had given up that term.
+      const { sent, end } = findReply(getAsk(to)) as TracedMessage;
+      const { term } = read(sent);
+      const hasMovedOn = changes.some(
+        ({ node, id }) => node === sent.to && id > getAsk(to).sent.id && id < Number(end?.id),
+      );
+      const hasFollowed = messages.some(
+        (one) =>
+          one.sent.kind === 'AppendEntries' &&
+          one.sent.to === sent.to &&
+          read(one.sent).term === term &&
+          one.fate === 'delivered' &&
+          Number(one.end?.id) < Number(end?.id),
+      );
+      expect(hasMovedOn || hasFollowed).toBe(true);
+    }),
+    ofEach('# (?:was|were) already in term (\\d+)', (to, term) =>
+      expect([read(getReply(to)).term, +term > read(getAsk(to).sent).term]).toEqual([+term, true]),
+    ),
+    ofEach('# had voted for (itself|themselves|S\\d)', (to, other) => {
+      const { term } = read(getAsk(to).sent);
+      expectInOrder(
+        other.startsWith('S') ? oracle.findYes(to, other, term) : findTimeout(to, term),
+        getReply(to),
+      );
+      expect(read(getReply(to))).toEqual({ term, voteGranted: false });
+    }),
     [/The leader (S\d) crashed/, (node) => expect(findEnd(node)).toMatchObject({ node, type: 'crashed' })],
     [
       /(S\d)(?:, already in term \d+,)? timed out after (\d+) lost heartbeats? and started term (\d+), so (S\d) stepped down/,
@@ -321,7 +370,7 @@ function listFailureClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
     [
       /(S\d) won term (\d+) only ([\d.]+ m?s) after her request, and she doesn’t retry/,
       (node, term, duration) => {
-        expect(ofCall.filter(({ sent }) => sent.kind === 'request')).toHaveLength(SERVERS.length);
+        expect(ofCall.filter(({ sent }) => sent.kind === 'request')).toHaveLength(servers.length);
         const win = oracle.findWin(node, +term);
         expectInOrder(arrived, win, done);
         expect(Math.abs(((win?.at ?? 0) - outcome.startUs) / 1000 - parseMs(duration))).toBeLessThanOrEqual(
@@ -330,17 +379,21 @@ function listFailureClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
       },
     ],
     [
-      /All three servers were down/,
-      () => expect(SERVERS.every((node) => isDown(node, arrived.id))).toBe(true),
+      /All (three|5) servers were down/,
+      (count) => expect(servers.filter((node) => isDown(node, arrived.id))).toHaveLength(Number(count) || 3),
     ],
     [
       /(S[S\d, and]+?) (?:was|were) still waiting for an election timeout/,
-      (names) => expect(splitNames(names)).toEqual(SERVERS.filter((node) => !isDown(node, arrived.id))),
+      (names) => expect(splitNames(names)).toEqual(servers.filter((node) => !isDown(node, arrived.id))),
     ],
   ];
 }
 
-describe('under random faults, sliders and repairs', () => {
+describe.each(SIZES)('$servers.length servers under random faults, sliders and repairs', (size) => {
+  const { servers, majority, system, seeds } = size;
+  const plays = seeds.map((seed) => playRandomly(system, DESIGNS, seed));
+  if (system === fiveServers) plays.push(playForgottenVote(fiveServers, BETWEEN_PAIRS));
+
   it('reports harm for exactly the terms in which the spec finds two leaders', () => {
     const counts = DESIGNS.map(() => 0);
     for (const { runs, session } of plays)
@@ -355,7 +408,7 @@ describe('under random faults, sliders and repairs', () => {
           node === null && status === 'wrong' ? id : [],
         );
         expect(reported.sort()).toEqual(terms.map((term) => `term/${term}`).sort());
-        expect(elections.gauges.doubleTerms?.read(getFacts(session.runs[row]), 0).value).toBe(terms.length);
+        expect(system.gauges.doubleTerms?.read(getFacts(session.runs[row]), 0).value).toBe(terms.length);
         counts[row] = (counts[row] ?? 0) + terms.length;
       }
     expect(counts.map((count) => count > 0)).toEqual([false, true, true]);
@@ -371,10 +424,10 @@ describe('under random faults, sliders and repairs', () => {
     }
   });
 
-  it('adds up the time without a leader that can reach a follower', () => {
+  it('adds up the time without a leader that can reach a majority', () => {
     for (const { runs, session } of plays)
       for (const [row, { trace }] of runs.entries()) {
-        const { listLeaders, getLedTerm, isDown, findLast, changes } = createOracle(trace);
+        const { listLeaders, getLedTerm, isDown, findLast, changes } = createOracle(trace, servers);
         const linkChanges = trace.flatMap((entry) =>
           entry.type === 'command' && (entry.command.verb === 'cut' || entry.command.verb === 'heal')
             ? { ...entry, ...entry.command }
@@ -389,7 +442,9 @@ describe('under random faults, sliders and repairs', () => {
             ({ id, links }) => id < before && links.some(({ from, to }) => from === leader && to === node),
           )?.verb !== 'cut';
         const isLed = (before: number) =>
-          listLeaders(before).some((leader) => SERVERS.some((node) => canFollow(node, leader, before)));
+          listLeaders(before).some(
+            (leader) => 1 + servers.filter((node) => canFollow(node, leader, before)).length >= majority,
+          );
         const later = [...changes, ...linkChanges]
           .filter(({ id }) => id >= (changes.find(isWin)?.id ?? Infinity))
           .sort((a, b) => a.id - b.id);
@@ -398,7 +453,7 @@ describe('under random faults, sliders and repairs', () => {
             sum + (isLed(id + 1) ? 0 : (later[index + 1]?.at ?? session.nowUs) - at),
           0,
         );
-        const { value } = elections.gauges.leaderless?.read(getFacts(session.runs[row]), session.nowUs) ?? {};
+        const { value } = system.gauges.leaderless?.read(getFacts(session.runs[row]), session.nowUs) ?? {};
         expect(value).toBe(Math.round(totalUs / 100_000) / 10);
       }
   });
@@ -406,21 +461,21 @@ describe('under random faults, sliders and repairs', () => {
   it('gives every outcome the status and the sentences that the raw trace supports', () => {
     const seen = new Set<string>();
     const patterns = new Set<string>();
-    for (const run of [...plays.flatMap(({ runs }) => runs), ...playRareCases()]) {
+    for (const run of [...plays.flatMap(({ runs }) => runs), ...playRareCases(system)]) {
       // Meeting two leaders of one term is wrong, with or without an answer.
       checkOperations({
         ...run,
         outcomes: new Map([...run.outcomes].filter(([{ status }]) => status !== 'wrong')),
       });
-      const oracle = createOracle(run.trace);
+      const oracle = createOracle(run.trace, servers);
       for (const [outcome, firstText] of run.outcomes) {
         let listClaims = listTermClaims;
         if (outcome.node !== null) {
           const { answer, arrived } = readRequest(oracle, outcome);
           const isInTime = answer !== undefined && answer.at + CLIENT_DELAY_US <= outcome.endUs;
-          const terms = SERVERS.map((node) => oracle.getLedTerm(node, isInTime ? answer.id : arrived.id));
+          const terms = servers.map((node) => oracle.getLedTerm(node, isInTime ? answer.id : arrived.id));
           const metTerm = isInTime
-            ? terms[SERVERS.indexOf(answer.from)]
+            ? terms[servers.indexOf(answer.from)]
             : max(terms.filter((term) => term !== null));
           const hasRival = terms.filter((term) => term === metTerm).length > 1;
           const status = isInTime ? 'right' : 'error';
@@ -436,16 +491,20 @@ describe('under random faults, sliders and repairs', () => {
         if (before) expect(Number(before) + 1).toBe(Number(started));
       }
     }
-    expect([...patterns].filter((pattern) => !seen.has(pattern))).toEqual([]);
+    // Among five servers, random play doesn't make a winner vote for its rival.
+    const expected = [...patterns].filter(
+      (pattern) => system === elections || !pattern.includes('after its win'),
+    );
+    expect(expected.filter((pattern) => !seen.has(pattern))).toEqual([]);
   });
 });
 
 /** Plays what random changes rarely reach: equal timeouts, and no running server. */
-function playRareCases(): RecordedRun[] {
-  const { session, runs, waitGaps } = recordSession(elections, DESIGNS);
+function playRareCases(system: RunningSystem): RecordedRun[] {
+  const { session, runs, waitGaps } = recordSession(system, DESIGNS);
   waitGaps(3);
   session.apply({ type: 'set', slider: 'spread', value: 0 });
-  for (const node of SERVERS) {
+  for (const node of Object.keys(system.crashable)) {
     waitGaps(4);
     session.apply({ type: 'crash', node });
   }
@@ -453,9 +512,18 @@ function playRareCases(): RecordedRun[] {
   return runs;
 }
 
-it('says where the delay crosses the timeouts', () => {
+function playForgottenVote(system: RunningSystem, cutLinks: readonly string[]) {
+  const recording = recordSession(system, DESIGNS);
+  recording.waitGaps(3);
+  for (const link of cutLinks) recording.session.apply({ type: 'cut', link });
+  recording.session.apply({ type: 'act', action: 'restart' });
+  recording.waitGaps(4);
+  return recording;
+}
+
+it.each(SIZES)('says where the delay crosses the timeouts of $servers.length servers', (size) => {
   const system = {
-    ...elections,
+    ...size.system,
     // A delay acts from the start here, and the first election is slower.
     getRequests: (index: number) => (index < 7 ? [] : [{ node: 'alice', op: { f: 'read' } }]),
   };
@@ -477,11 +545,7 @@ it('still shows two leaders of one term after all links were cut and healed', ()
 });
 
 it('shows the vote that Raft keeps, beside the term that another design loses', () => {
-  const { session, waitGaps } = recordSession(elections, DESIGNS);
-  waitGaps(3);
-  session.apply({ type: 'cut', link: 'S2-S3' });
-  session.apply({ type: 'act', action: 'restart' });
-  waitGaps(4);
+  const { session } = playForgottenVote(elections, ['S2-S3']);
   const statuses = session.runs.map(({ outcomes }) => outcomes.find(({ id }) => id === 'term/2')?.status);
   expect(statuses).toEqual(['right', 'wrong', 'wrong']);
 });
@@ -496,6 +560,17 @@ it('shows no harm for two leaders of different terms', () => {
     leaders: [{ term: 1 }, { term: 2 }],
   });
   expect(listFinalOutcomes(runs[0] as RecordedRun).at(-1)?.status).toBe('right');
+});
+
+it('serves with three of five servers, and not with two', () => {
+  const { session, runs, waitGaps } = recordSession(fiveServers, DESIGNS);
+  waitGaps(3);
+  const statuses = ['S1', 'S2', 'S3'].map((node) => {
+    session.apply({ type: 'crash', node });
+    waitGaps(10);
+    return listFinalOutcomes(runs[0] as RecordedRun).at(-1)?.status;
+  });
+  expect(statuses).toEqual(['right', 'right', 'error']);
 });
 
 it('keeps the state of every server small in long play', () => {

@@ -1,5 +1,5 @@
 /**
- * Three servers that keep electing leaders, while Alice reads once per second. Its designs differ in `winsAlone` and
+ * Three or five servers that keep electing leaders, while Alice reads once per second. Its designs differ in `winsAlone` and
  * `mutant`. Nothing is written, so the logs stay empty, and never decide a vote.
  */
 
@@ -15,20 +15,21 @@ import lessonScenario from '../scenarios/raft';
 import { server } from '../server';
 import type { RaftDisk, RaftMessages, RaftParams } from '../types';
 import { createElectionJudge, type ElectionFacts, type ElectionTag } from './election-judge';
-import { SERVERS } from './election-log';
-import { electionsScene, nameMessage } from './elections-scene';
+import type { ServerCount } from './election-log';
+import { createElectionsScene, LAYOUTS, nameMessage } from './elections-scene';
 import { probe } from './probe';
 
 /** Both the shortest election timeout, and how long Alice waits. */
 const TIMEOUT_MS = 1000;
 const CLIENT_DELAY_US = 10 * ms;
+const DEFAULT_DELAY_MS = 150;
 /** The first election is over by then. */
 const FIRST_REQUEST = 2;
-const SERVER_LINKS = [
-  ['S1', 'S2'],
-  ['S1', 'S3'],
-  ['S2', 'S3'],
-] as const;
+/**
+ * Of three, S1, S2 and S3 first draw 1,005, 1,241 and 1,650 ms, and S1 then a long timeout. So S1 wins term 1, and after
+ * its restart S2 asks first, and S3 too late for a split vote. Of five, S1 is the only leader of term 1 in every design.
+ */
+const SEEDS: Readonly<Record<ServerCount, number>> = { 3: 870, 5: 337 };
 
 const reboot = (node: string): Command[] => [
   { verb: 'crash', node: nodeId(node), disk: 'kept' },
@@ -49,93 +50,100 @@ function describeTimeouts(delayMs: number, spreadMs: number): string {
   return `Round trip: ${(2 * delayMs) / 1000} s. Timeouts: Alice 1 s, election 1${longest} s.`;
 }
 
-export const elections: RunningSystem<ElectionFacts, ElectionTag> = {
-  module: {
-    ...raft,
-    protocol: defineProtocol<RaftMessages, RaftParams, RaftDisk>({
-      name: raft.protocol.name,
-      assumes: raft.protocol.assumes,
-      params: DEFAULT_PARAMS,
-      roles: { client: probe, server },
-    }),
-  },
-  scenario: adapt(lessonScenario, {
-    // S1, S2 and S3 first draw 1,005, 1,241 and 1,650 ms, and S1 then a long timeout. So S1 wins term 1, and after its
-    // restart S2 asks first, and S3 too late for a split vote.
-    seed: 870,
-    nodes: [...lessonScenario.nodes, { id: 'alice', role: 'client', label: 'Alice' }],
-    links: [
-      ...lessonScenario.links,
-      ...SERVERS.map((id) => link('alice', id, constantLatency(CLIENT_DELAY_US))),
-    ],
-    params: {
-      electionMinUs: TIMEOUT_MS * ms,
-      electionMaxUs: 2 * TIMEOUT_MS * ms,
-      // Each read sends heartbeats too. At exactly 500 ms, every second heartbeat would be sent twice.
-      heartbeatUs: 510 * ms,
-      timeoutUs: TIMEOUT_MS * ms,
-      writesNoOp: false,
-      isEndless: true,
-    },
-    playbackUsPerSecond: 600 * ms,
-    workload: [],
-    script: [],
-    knobs: [],
-  }) as Scenario,
-  scene: electionsScene,
-  lanes: ['alice', ...SERVERS],
-  nameMessage,
-  clientGroups: [{ label: 'Alice', nodes: ['alice'] }],
-  statusNames: { right: 'fine', error: 'no answer', wrong: 'two leaders in one term' },
-  gapUs: second,
-  recentCount: 10,
-  getRequests: (index) => (index < FIRST_REQUEST ? [] : [{ node: 'alice', op: { f: 'read' } }]),
-  gauges: {
-    doubleTerms: {
-      read: ({ doubleTermCount: value }) => ({
-        value,
-        text: formatCount(value, 'term'),
-        tone: value > 0 ? 'failed' : 'plain',
+/** Returns the system with this many servers, all linked to each other. */
+export function createElections(serverCount: ServerCount): RunningSystem<ElectionFacts, ElectionTag> {
+  const layout = LAYOUTS[serverCount];
+  const servers = Object.keys(layout.seats);
+  const serverLinks = servers.flatMap((a, index) => servers.slice(index + 1).map((b) => [a, b] as const));
+  return {
+    module: {
+      ...raft,
+      protocol: defineProtocol<RaftMessages, RaftParams, RaftDisk>({
+        name: raft.protocol.name,
+        assumes: raft.protocol.assumes,
+        params: DEFAULT_PARAMS,
+        roles: { client: probe, server },
       }),
     },
-    leaderless: { isTotal: true, read: readLeaderless },
-  },
-  actions: {
-    restart: {
-      label: 'Restart the leader, then the next voter',
-      requests: [],
-      getCommands: ({ leaders }) => leaders.flatMap(({ node }) => reboot(node)),
-      react: (entry) => (isVoteGiven(entry) ? reboot(entry.node ?? '') : []),
-    },
-  },
-  sliders: {
-    loss: createLossSlider(SERVER_LINKS),
-    spread: {
-      label: 'Timeout spread',
-      min: 0,
-      max: 2000,
-      step: 100,
-      defaultValue: TIMEOUT_MS,
-      format: (spreadMs) => `${spreadMs / 1000} s`,
-      getCommands: (spreadMs) => [
-        { verb: 'set', param: 'electionMaxUs', value: (TIMEOUT_MS + spreadMs) * ms },
+    scenario: adapt(lessonScenario, {
+      seed: SEEDS[serverCount],
+      nodes: [
+        ...servers.map((id) => ({ id, role: 'server' })),
+        { id: 'alice', role: 'client', label: 'Alice' },
       ],
+      links: [
+        ...serverLinks.map(([a, b]) => link(a, b, constantLatency(DEFAULT_DELAY_MS * ms))),
+        ...servers.map((id) => link('alice', id, constantLatency(CLIENT_DELAY_US))),
+      ],
+      params: {
+        electionMinUs: TIMEOUT_MS * ms,
+        electionMaxUs: 2 * TIMEOUT_MS * ms,
+        // Each read sends heartbeats too. At exactly 500 ms, every second heartbeat would be sent twice.
+        heartbeatUs: 510 * ms,
+        timeoutUs: TIMEOUT_MS * ms,
+        writesNoOp: false,
+        isEndless: true,
+      },
+      playbackUsPerSecond: 600 * ms,
+      workload: [],
+      script: [],
+      knobs: [],
+    }) as Scenario,
+    scene: createElectionsScene(layout),
+    lanes: ['alice', ...servers],
+    nameMessage,
+    clientGroups: [{ label: 'Alice', nodes: ['alice'] }],
+    statusNames: { right: 'fine', error: 'no answer', wrong: 'two leaders in one term' },
+    gapUs: second,
+    recentCount: 10,
+    getRequests: (index) => (index < FIRST_REQUEST ? [] : [{ node: 'alice', op: { f: 'read' } }]),
+    gauges: {
+      doubleTerms: {
+        read: ({ doubleTermCount: value }) => ({
+          value,
+          text: formatCount(value, 'term'),
+          tone: value > 0 ? 'failed' : 'plain',
+        }),
+      },
+      leaderless: { isTotal: true, read: readLeaderless },
     },
-    delay: {
-      label: 'Link delay',
-      min: 50,
-      max: 1000,
-      step: 50,
-      defaultValue: 150,
-      format: formatMs,
-      getCommands: (delayMs) => [setDelay(SERVER_LINKS, delayMs)],
-      describeLimit: ({ delay = 0, spread = 0 }) => ({
-        text: describeTimeouts(delay, spread),
-        isCrossed: 2 * delay >= TIMEOUT_MS,
-      }),
+    actions: {
+      restart: {
+        label: 'Restart the leader, then the next voter',
+        requests: [],
+        getCommands: ({ leaders }) => leaders.flatMap(({ node }) => reboot(node)),
+        react: (entry) => (isVoteGiven(entry) ? reboot(entry.node ?? '') : []),
+      },
     },
-  },
-  crashable: { S1: [-56, -6], S2: [-44, -36], S3: [44, -36] },
-  cuttable: SERVER_LINKS,
-  createJudge: createElectionJudge,
-};
+    sliders: {
+      loss: createLossSlider(serverLinks),
+      spread: {
+        label: 'Timeout spread',
+        min: 0,
+        max: 2000,
+        step: 100,
+        defaultValue: TIMEOUT_MS,
+        format: (spreadMs) => `${spreadMs / 1000} s`,
+        getCommands: (spreadMs) => [
+          { verb: 'set', param: 'electionMaxUs', value: (TIMEOUT_MS + spreadMs) * ms },
+        ],
+      },
+      delay: {
+        label: 'Link delay',
+        min: 50,
+        max: 1000,
+        step: 50,
+        defaultValue: DEFAULT_DELAY_MS,
+        format: formatMs,
+        getCommands: (delayMs) => [setDelay(serverLinks, delayMs)],
+        describeLimit: ({ delay = 0, spread = 0 }) => ({
+          text: describeTimeouts(delay, spread),
+          isCrossed: 2 * delay >= TIMEOUT_MS,
+        }),
+      },
+    },
+    crashable: Object.fromEntries(Object.entries(layout.seats).map(([id, seat]) => [id, seat.crashButton])),
+    cuttable: serverLinks,
+    createJudge: (_, report) => createElectionJudge(servers, report),
+  };
+}

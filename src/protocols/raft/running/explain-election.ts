@@ -1,6 +1,6 @@
 /** Says why a request was answered or not, and how a term got two winners. Each cause is read from messages. */
 
-import { greatest } from 'd3-array';
+import { greatest, groups } from 'd3-array';
 import type { Tone } from '#/engine/contracts';
 import type { Explanation } from '#/engine/running/running-system';
 import type { Entry, EntryOf } from '#/engine/sim';
@@ -8,6 +8,7 @@ import { formatCount, formatDuration, formatList } from '#/engine/text';
 import { second } from '#/engine/units';
 import {
   type Candidacy,
+  countNeeded,
   getTerm,
   isYes,
   type Leadership,
@@ -24,6 +25,8 @@ export interface Attempt {
   readonly leadership: Leadership;
   readonly request: LoggedMessage;
   readonly heartbeats: LoggedMessage[];
+  /** Each server's first reply that counted, while the client waited. */
+  readonly confirmations: LoggedMessage[];
 }
 
 /** A request, and what it met at the servers. */
@@ -38,8 +41,6 @@ export interface Arrival {
 
 export interface Answer {
   readonly attempt: Attempt;
-  /** The reply that made a majority. */
-  readonly confirmation: LoggedMessage;
   readonly message: LoggedMessage;
   /** The other leaders at that moment. */
   readonly others: readonly Leadership[];
@@ -86,48 +87,78 @@ function getFate(message: LoggedMessage | undefined, until: Entry) {
   return end.type === 'dropped' ? end.reason : 'delivered';
 }
 
-/** Says why a heartbeat or a vote request brought its sender no support. */
-function describeObstacle(request: LoggedMessage, until: Entry): string {
+/** A server, and what is said of it alone and together with others. `#` stands for the names. */
+type Obstacle = readonly [node: string, ofOne: string, ofSeveral?: string];
+
+/** Finds why a heartbeat or a vote request brought its sender no support. */
+function findObstacle(request: LoggedMessage, until: Entry): Obstacle {
   const { from, to, kind } = request.sent;
   const { reply, vote } = request;
   const isDelivered = getFate(request, until) === 'delivered';
-  if (isDelivered && !reply) return `${to} ignored it as a leader`;
+  if (isDelivered && !reply) return [to, '# ignored it as a leader', '# ignored it as leaders'];
   const fate = getFate(isDelivered ? reply : request, until);
-  if (fate === 'cut') return `the link to ${to} was cut`;
-  if (fate === 'receiver down') return `${isDelivered ? from : to} was down`;
-  if (fate === 'lost' && isDelivered) return `${to}’s reply was lost`;
-  if (fate === 'lost') return `the ${kind === 'RequestVote' ? 'request' : 'heartbeat'} to ${to} was lost`;
-  if (fate !== 'delivered' || !reply) return `no reply from ${to} had come yet`;
-  if (kind !== 'RequestVote' || isYes(reply)) return `${to}’s reply was too late`;
-  if (!vote) return `${to} was already in term ${getTerm(reply)}`;
-  return `${to} had voted for ${vote.candidacy.node === to ? 'itself' : vote.candidacy.node}`;
+  const noun = kind === 'RequestVote' ? 'request' : 'heartbeat';
+  if (fate === 'cut') return [to, 'the link to # was cut', 'the links to # were cut'];
+  if (fate === 'receiver down') return [isDelivered ? from : to, '# was down', '# were down'];
+  if (fate === 'lost' && isDelivered) return [to, '#’s reply was lost', 'the replies of # were lost'];
+  if (fate === 'lost') return [to, `the ${noun} to # was lost`, `the ${noun}s to # were lost`];
+  if (fate !== 'delivered' || !reply) return [to, 'no reply from # had come yet'];
+  if (kind !== 'RequestVote' || isYes(reply))
+    return [to, '#’s reply was too late', 'the replies of # were too late'];
+  if (!vote)
+    return [to, `# was already in term ${getTerm(reply)}`, `# were already in term ${getTerm(reply)}`];
+  if (vote.candidacy.node === to) return [to, '# had voted for itself', '# had voted for themselves'];
+  return [to, `# had voted for ${vote.candidacy.node}`];
 }
 
-const describeObstacles = (requests: readonly LoggedMessage[], until: Entry): string =>
-  [...new Set(requests.map((request) => describeObstacle(request, until)))].join(', and ');
+/** Two obstacles are told one by one. Of more, those that are alike are told together. */
+function describeObstacles(requests: readonly LoggedMessage[], until: Entry): string {
+  const obstacles = requests.map((request) => findObstacle(request, until));
+  return groups(obstacles, ([node, ofOne]) => (requests.length > 2 ? ofOne : node + ofOne))
+    .map(([, alike]) => {
+      const [, ofOne, ofSeveral = ofOne] = alike[0] as Obstacle;
+      const nodes = [...new Set(alike.map(([node]) => node))];
+      return (nodes.length > 1 ? ofSeveral : ofOne).replace('#', formatList(nodes));
+    })
+    .join(', and ');
+}
 
+/** Says who supported a server, although too few did, and what kept the others from it. */
+function describeSupport(
+  requests: readonly LoggedMessage[],
+  supporters: readonly string[],
+  verb: string,
+  until: Entry,
+): string {
+  const others = requests.filter(({ sent }) => !supporters.includes(sent.to));
+  const support = supporters.length > 0 ? `, and ${formatList(supporters)} ${verb}` : '';
+  return `${support}, but ${describeObstacles(others, until)}`;
+}
+
+/** Any two majorities share a server, so one voted for both winners, unless they needed no majority. */
 function describeTwoWinners(first: Leadership, second: Leadership): Part {
   const wins = [first, second].map((leader) => markLead(leader, leader.win.at, 'failed'));
-  const [earlier, later] = [first, second]
-    .flatMap(({ deciding }) => deciding ?? [])
-    .sort((a, b) => Number(a.reply?.sent.id) - Number(b.reply?.sent.id));
-  if (!earlier || !later)
+  if (second.granted.length === 0)
     return {
       text: 'Each timed out before it had heard of that term, and needed only its own vote.',
       marks: wins,
     };
-  const messages = [earlier, later].flatMap(withReply);
-  if (later.sent.to === first.node)
+  const findVote = ({ granted }: Leadership, voter: string) => granted.find(({ sent }) => sent.to === voter);
+  const ownVote = findVote(second, first.node);
+  if (ownVote)
     return {
       text: `${first.node} restarted after its win, and forgot its vote for itself. So it voted for ${second.node} too.`,
-      messages,
+      messages: [...first.granted, ownVote].flatMap(withReply),
       marks: [mark(first.end?.entry as Entry, 'crashes', 'fault'), ...wins],
     };
-  const restart = earlier.vote?.restart as Entry;
+  const voter = first.granted.find(({ sent }) => findVote(second, sent.to))?.sent.to ?? '';
+  const [earlier, later] = [first, second]
+    .flatMap((leader) => findVote(leader, voter) ?? [])
+    .sort((a, b) => Number(a.reply?.sent.id) - Number(b.reply?.sent.id)) as [LoggedMessage, LoggedMessage];
   return {
-    text: `${earlier.sent.to} voted for ${earlier.sent.from}, restarted, and forgot that vote. So it voted for ${later.sent.from} too.`,
-    messages,
-    marks: [markRestart(restart, earlier), ...wins],
+    text: `${voter} voted for ${earlier.sent.from}, restarted, and forgot that vote. So it voted for ${later.sent.from} too.`,
+    messages: [earlier, later].flatMap(withReply),
+    marks: [markRestart(earlier.vote?.restart as Entry, earlier), ...wins],
   };
 }
 
@@ -156,17 +187,18 @@ export function explainSavedVote(refused: LoggedMessage): Explanation {
 }
 
 export function explainAnswer(arrival: Arrival, answer: Answer): Explanation {
-  const { attempt, confirmation, message, others } = answer;
+  const { attempt, message, others } = answer;
   const { leadership, request, heartbeats } = attempt;
   const { node, term } = leadership;
   const rivals = others.filter((other) => other.term === term);
   const tone = rivals.length > 0 ? 'failed' : 'stored';
   const startUs = arrival.invoked.at;
-  const helper = confirmation.sent.from;
-  const first = heartbeats.find(({ sent }) => sent.to === helper);
+  const confirmations = attempt.confirmations.filter(({ end }) => Number(end?.id) < message.sent.id);
+  const helpers = formatList(confirmations.map(({ sent }) => sent.from).sort());
+  const exchanges = confirmations.flatMap((one) => [heartbeats.find(({ reply }) => reply === one), one]);
   const served: Part = {
-    text: `${node} led term ${term}, and answered once ${helper} had confirmed that.`,
-    messages: [request, ...(first?.reply === confirmation ? [first] : []), confirmation, message],
+    text: `${node} led term ${term}, and answered once ${helpers} had confirmed that.`,
+    messages: [request, ...exchanges, message],
     marks: [markLead(leadership, startUs, tone)],
   };
   const markOthers = (leaders: readonly Leadership[]) =>
@@ -214,13 +246,14 @@ function describeEnd({ node, term, end }: Leadership): Part {
   };
 }
 
-function listLeaderFailure({ attempts, invoked }: Arrival, attempt: Attempt, end: Entry): Part[] {
-  const { leadership, request, heartbeats } = attempt;
+function listLeaderFailure({ attempts, invoked, servers }: Arrival, attempt: Attempt, end: Entry): Part[] {
+  const { leadership, request, heartbeats, confirmations } = attempt;
+  const needed = countNeeded(servers.length);
   const { node, term } = leadership;
   const rivals = attempts.map((other) => other.leadership).filter((other) => other.term === term);
   const hasRivals = rivals.length > 1;
   const lead: Part = {
-    text: `${listNodes(rivals)} ${hasRivals ? 'each ' : ''}led term ${term}, but needed a second server to confirm that.`,
+    text: `${listNodes(rivals)} ${hasRivals ? 'each ' : ''}led term ${term}, but needed ${needed > 1 ? `${needed} more servers` : 'a second server'} to confirm that.`,
     messages: [request],
     marks: [
       ...rivals.map((rival) => markLead(rival, invoked.at, hasRivals ? 'failed' : 'stored')),
@@ -229,21 +262,30 @@ function listLeaderFailure({ attempts, invoked }: Arrival, attempt: Attempt, end
     tag: hasRivals ? 'rivals' : undefined,
   };
   if (leadership.end && leadership.end.entry.id < end.id) return [lead, describeEnd(leadership)];
-  const text = `${node} sent heartbeats, but ${describeObstacles(heartbeats, end)}.`;
-  return [lead, { text, messages: heartbeats.flatMap(withReply) }];
+  const supporters = confirmations.slice(0, needed - 1).map(({ sent }) => sent.from);
+  const text = `${node} sent heartbeats${describeSupport(heartbeats, supporters, 'confirmed', end)}.`;
+  return [
+    lead,
+    { text, messages: [...heartbeats.flatMap(withReply), ...confirmations.slice(0, needed - 1)] },
+  ];
 }
 
-/** Whether every request of a candidate has ended without bringing a vote. */
-const hasLost = ({ requests }: Candidacy, until: Entry): boolean =>
-  requests.every((request) => {
-    const fate = getFate(request, until);
-    return fate !== 'under way' && (fate !== 'delivered' || !isYes(request.reply));
-  });
+const listYesVoters = ({ requests }: Candidacy, until: Entry): string[] =>
+  requests.flatMap((one) => (getFate(one, until) === 'delivered' && isYes(one.reply) ? one.sent.to : []));
 
-function listElectionFailure(candidacy: Candidacy, end: Entry): Part[] {
-  const { node, term, requests, timeout } = candidacy;
+/** Whether a candidate lacks a majority, even if every request that is under way brings a vote. */
+function hasLost(candidacy: Candidacy, needed: number, until: Entry): boolean {
+  const open = candidacy.requests.filter((request) => getFate(request, until) === 'under way');
+  return listYesVoters(candidacy, until).length + open.length < needed;
+}
+
+function listElectionFailure(candidacy: Candidacy, needed: number, end: Entry): Part[] {
+  const { node, term, requests, granted, timeout } = candidacy;
+  const supporters = granted.flatMap(({ sent, reply }) =>
+    getFate(reply, end) === 'delivered' ? sent.to : [],
+  );
   const asked: Part = {
-    text: `${node} asked for votes in term ${term}, but ${describeObstacles(requests, end)}.`,
+    text: `${node} asked for votes in term ${term}${describeSupport(requests, supporters, 'voted for it', end)}.`,
     messages: requests
       .filter(({ end }) => end?.type !== 'dropped' || end.reason !== 'receiver down')
       .flatMap(withReply),
@@ -253,7 +295,10 @@ function listElectionFailure(candidacy: Candidacy, end: Entry): Part[] {
     vote?.candidacy.node === sent.to && getFate(reply, end) === 'delivered' ? vote.candidacy : [],
   );
   const all = [candidacy, ...rivals];
-  if (rivals.length === 0 || !all.every((one) => hasLost(one, end))) return [asked];
+  // Unless they have used up a majority of the votes, another server can still win this term.
+  const voters = new Set(all.flatMap((one) => [one.node, ...listYesVoters(one, end)]));
+  const isSplit = rivals.length > 0 && voters.size > needed && all.every((one) => hasLost(one, needed, end));
+  if (!isSplit) return [asked];
   const isTie = rivals.every((rival) => rival.timeout.at === timeout.at);
   const how = isTie ? 'timed out at the same moment' : 'each started that term';
   const split: Part = {
@@ -269,22 +314,23 @@ function listElectionFailure(candidacy: Candidacy, end: Entry): Part[] {
 
 function listElectionParts({ servers, lateWinner, invoked }: Arrival, end: Entry): Part[] {
   if (lateWinner) {
-    const { node, term, win, deciding } = lateWinner;
+    const { node, term, win, granted } = lateWinner;
     return [
       {
         text: `${node} won term ${term} only ${formatDuration(win.at - invoked.at)} after her request, and she doesn’t retry.`,
-        messages: withReply(deciding),
-        marks: [...(deciding ? [markTimeout(lateWinner)] : []), markLead(lateWinner, win.at)],
+        messages: granted.flatMap(withReply),
+        marks: [...(granted.length > 0 ? [markTimeout(lateWinner)] : []), markLead(lateWinner, win.at)],
       },
     ];
   }
-  if (servers.every(({ isUp }) => !isUp)) return [{ text: 'All three servers were down.' }];
+  if (servers.every(({ isUp }) => !isUp))
+    return [{ text: `All ${servers.length === 3 ? 'three' : servers.length} servers were down.` }];
   // A candidate that reaches another server says more than one that is cut off.
   const candidacy = greatest(
     servers.flatMap((server) => server.candidacy ?? []),
     ({ requests }) => requests.filter(({ reply }) => getFate(reply, end) === 'delivered').length,
   );
-  if (candidacy) return listElectionFailure(candidacy, end);
+  if (candidacy) return listElectionFailure(candidacy, countNeeded(servers.length), end);
   const waiting = servers.filter(({ isUp }) => isUp).map(({ node }) => node);
   return [
     {

@@ -23,7 +23,6 @@ const CITY_NAMES: Readonly<Record<string, string>> = {
   dublin: 'Dublin',
   york: 'New York',
 };
-export const CITIES = Object.keys(CITY_NAMES);
 const HOMES = { leo: 'singapore', bob: 'dublin', ann: 'york' };
 /** A write is drawn with a read only if it is this recent, or the read would be a sliver. */
 const MAX_DRAWN_US = 1.5 * second;
@@ -198,10 +197,11 @@ function explainRequest(request: LoggedRequest, read: Read | undefined): Explana
 }
 
 export function createPriceJudge(
+  cities: readonly string[],
   params: Params,
   report: (outcome: Outcome<PriceTag>) => void,
 ): RunningJudge<PriceFacts> {
-  const log = new RequestLog(CITIES, HOMES, FIRST_PRICE);
+  const log = new RequestLog(cities, HOMES, FIRST_PRICE);
   const reads = new WeakMap<LoggedRequest, Read>();
   const quorums: Record<string, unknown> = { ...params };
   let confirmed: LoggedRequest | null = null;
@@ -209,7 +209,7 @@ export function createPriceJudge(
   let people: PriceFacts['people'] = {};
 
   function onInvoked(request: LoggedRequest): void {
-    const hasOverlap = Number(quorums.readQuorum) + Number(quorums.writeQuorum) > CITIES.length;
+    const hasOverlap = Number(quorums.readQuorum) + Number(quorums.writeQuorum) > cities.length;
     if (request.f === 'read') reads.set(request, { confirmed, shown, hasOverlap });
     people = {
       ...people,

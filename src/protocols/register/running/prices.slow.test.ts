@@ -16,15 +16,28 @@ import {
 import { type Entry, extractOperations, type OperationRecord } from '#/engine/sim';
 import { findMissedWrite } from '../spec';
 import { FIRST_PRICE } from './price-judge';
-import { prices } from './prices';
+import { createPrices } from './prices';
 import { listFailureClaims, readCopy } from './trace-oracle.fixture';
 
-const DESIGNS = [
-  { params: { writeQuorum: 1, readQuorum: 1 } },
-  { params: { writeQuorum: 2, readQuorum: 2 } },
-  { params: {}, ownSliders: ['w', 'r'] },
-];
-const plays = range(120).map((seed) => playRandomly(prices, DESIGNS, seed));
+const SIZES = (
+  [
+    [3, 2, 120],
+    [5, 3, 30],
+  ] as const
+).map(([cityCount, majority, seedCount]) => {
+  const system = createPrices(cityCount);
+  const designs = [
+    { params: { writeQuorum: 1, readQuorum: 1 } },
+    { params: { writeQuorum: majority, readQuorum: majority } },
+    { params: {}, ownSliders: ['w', 'r'] },
+  ];
+  return {
+    cityCount,
+    system,
+    designs,
+    plays: range(seedCount).map((seed) => playRandomly(system, designs, seed)),
+  };
+});
 
 const getId = (name: string) => name.toLowerCase().replace('new ', '');
 /** Prices only rise in these short runs. */
@@ -44,7 +57,7 @@ const listNewerReads = (trace: readonly Entry[], read: OperationRecord) =>
       parsePrice(observation?.value) > parsePrice(read.observation?.value),
   );
 
-describe('the judge of prices', () => {
+describe.each(SIZES)('the judge of prices in $cityCount cities', ({ system, designs, plays }) => {
   it('finds a stale read if the whole history is not linearizable, and only then if every write was answered', () => {
     for (const { runs } of plays)
       for (const { trace, outcomes } of runs) {
@@ -93,6 +106,12 @@ describe('the judge of prices', () => {
       }
     expect(staleCount).toBeGreaterThan(plays.length);
   });
+
+  it('takes each outcome from its operation', () =>
+    plays.flatMap(({ runs }) => runs).forEach(checkOperations));
+
+  it('says that the timeout is crossed exactly where the delay makes a request fail', () =>
+    checkLimit(system, designs, 'delay'));
 });
 
 function listClaims(trace: readonly Entry[], op: OperationRecord, all: readonly TracedMessage[]): Claim[] {
@@ -117,8 +136,8 @@ function listClaims(trace: readonly Entry[], op: OperationRecord, all: readonly 
   const findUpdate = (name: string) =>
     listOfCall(all, confirmed?.id ?? '').find(({ sent }) => sent.kind === 'store' && sent.to === getId(name));
   const expectUpdate = (fate: string) => (name: string) => expect(findUpdate(name)?.fate).toBe(fate);
-  const city = '(New York|Dublin|Singapore)';
-  const cities = '((?:New York|Dublin|Singapore|, | and )+?)(?=[.,] |\\.$| had)';
+  const city = '(New York|Dublin|Singapore|Paris|Toronto)';
+  const cities = '((?:New York|Dublin|Singapore|Paris|Toronto|, | and )+?)(?=[.,] |\\.$| had)';
   const hasSaved = () =>
     trace.some(
       ({ type, id }) => type === 'persisted' && readCopy(trace, 'singapore', id + 1, null) === op.value,
@@ -208,7 +227,7 @@ function listClaims(trace: readonly Entry[], op: OperationRecord, all: readonly 
   ];
 }
 
-describe('the explanations of prices', () => {
+describe.each(SIZES)('the explanations of prices in $cityCount cities', ({ plays }) => {
   it('say only what the raw trace shows, at once and later', () => {
     const seen = new Set<string>();
     const known = new Set<string>();
@@ -227,8 +246,3 @@ describe('the explanations of prices', () => {
     expect([...known].filter((source) => !seen.has(source))).toEqual([]);
   });
 });
-
-it('takes each outcome from its operation', () => plays.flatMap(({ runs }) => runs).forEach(checkOperations));
-
-it('says that the timeout is crossed exactly where the delay makes a request fail', () =>
-  checkLimit(prices, DESIGNS, 'delay'));

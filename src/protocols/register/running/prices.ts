@@ -1,38 +1,93 @@
-/** A price in three cities, which Leo keeps changing while Bob and Ann read it. Its designs differ in their quorums. */
+/** A price in three or five cities, which Leo keeps changing while Bob and Ann read it. Its designs differ in their quorums. */
 
-import type { Mark, Point, SceneRun, Token } from '#/engine/contracts';
+import type { Mark, NodePlace, Point, SceneRun, Token } from '#/engine/contracts';
 import { asMessage } from '#/engine/contracts/selectors';
 import { createLossSlider, formatMs, setDelay } from '#/engine/running/network-sliders';
 import { type RunningSystem, type Slider, STATUS_TONES } from '#/engine/running/running-system';
+import { adapt, constantLatency, link } from '#/engine/scenario/builders';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { formatDuration } from '#/engine/text';
 import { ms } from '#/engine/units';
 import { price } from '..';
 import { readCell } from '../cell';
 import pacelcScenario from '../scenarios/pacelc';
-import { createPriceScene } from '../scenes/price-scene';
 import type { RegisterMessages } from '../types';
-import { CITIES, createPriceJudge, FIRST_PRICE, type PriceFacts, type PriceTag } from './price-judge';
+import { createPriceJudge, type PriceFacts, type PriceTag } from './price-judge';
 
 const TIMEOUT_MS = 790;
-/** New York is this much further from Singapore than Dublin is. */
-const EXTRA_DELAY_MS = 20;
-const HEIGHT = 240;
 const READERS = [null, 'bob', 'ann', null];
-const CITY_LINKS = [
+/** Each city is this much further from Singapore than Dublin is. */
+const EXTRA_DELAYS_MS: Readonly<Record<string, number>> = { dublin: 0, paris: 10, york: 20, toronto: 30 };
+
+interface Network {
+  readonly height: number;
+  /** Each city's centre, and from there its crash button. */
+  readonly cities: Readonly<Record<string, { readonly at: Point; readonly crashButton: Point }>>;
+  /** What it adds to the lesson's scenario. */
+  readonly addedCities: readonly { readonly id: string; readonly label: string }[];
+  /** The slider sets the delay of a link to Singapore. */
+  readonly addedLinks: readonly (readonly [a: string, b: string, delayMs: number])[];
+  readonly lanes: readonly string[];
+}
+
+const NETWORKS: Readonly<Record<3 | 5, Network>> = {
+  3: {
+    height: 240,
+    cities: {
+      singapore: { at: [180, 209], crashButton: [-52, 12] },
+      dublin: { at: [318, 114], crashButton: [24, 40] },
+      york: { at: [42, 114], crashButton: [-24, 40] },
+    },
+    addedCities: [],
+    addedLinks: [],
+    lanes: ['leo', 'singapore', 'dublin', 'bob', 'york', 'ann'],
+  },
+  5: {
+    height: 362,
+    cities: {
+      singapore: { at: [180, 325], crashButton: [-56, 26] },
+      dublin: { at: [272, 104], crashButton: [58, 0] },
+      york: { at: [88, 104], crashButton: [-58, 0] },
+      paris: { at: [318, 228], crashButton: [24, -48] },
+      toronto: { at: [42, 228], crashButton: [-24, -48] },
+    },
+    addedCities: [
+      { id: 'paris', label: 'Paris' },
+      { id: 'toronto', label: 'Toronto' },
+    ],
+    addedLinks: [
+      ['paris', 'singapore', 100],
+      ['toronto', 'singapore', 120],
+      ['dublin', 'paris', 10],
+      ['dublin', 'toronto', 45],
+      ['york', 'paris', 45],
+      ['york', 'toronto', 10],
+      ['toronto', 'paris', 50],
+    ],
+    lanes: ['leo', 'singapore', 'paris', 'dublin', 'bob', 'toronto', 'york', 'ann'],
+  },
+};
+const LESSON_LINKS = [
   ['york', 'dublin'],
   ['dublin', 'singapore'],
   ['york', 'singapore'],
 ] as const;
-/** Where each person stands, and where the lines beside them begin. */
-const PEOPLE: Readonly<Record<string, { at: Point; x: number; align: 'start' | 'end' }>> = {
-  ann: { at: [26, 40], x: 54, align: 'start' },
-  bob: { at: [334, 40], x: 306, align: 'end' },
-  leo: { at: [253, HEIGHT - 28], x: 281, align: 'start' },
-};
 
-function drawPerson(node: string, { people }: PriceFacts, name: string): Mark[] {
-  const { at, x, align } = PEOPLE[node] as (typeof PEOPLE)[string];
+/** Where a person stands, and where the lines beside them begin. */
+interface Person {
+  readonly node: string;
+  readonly at: Point;
+  readonly x: number;
+  readonly align: 'start' | 'end';
+}
+
+const placePeople = (height: number): Person[] => [
+  { node: 'ann', at: [26, 40], x: 54, align: 'start' },
+  { node: 'bob', at: [334, 40], x: 306, align: 'end' },
+  { node: 'leo', at: [253, height - 28], x: 281, align: 'start' },
+];
+
+function drawPerson({ node, at, x, align }: Person, { people }: PriceFacts, name: string): Mark[] {
   const { status = null, text = '', waitUs } = people[node] ?? {};
   const line = (dy: number) => ({ type: 'text', node, at: [x, at[1] + dy], align }) as const;
   return [
@@ -78,77 +133,102 @@ function drawMessage(message: Parameters<RunningSystem['scene']['drawMessage']>[
   return { tone: kind === 'stored' ? 'stored' : 'plain' };
 }
 
-const createQuorumSlider = (label: string, param: string, defaultValue: number): Slider => ({
+const createQuorumSlider = (label: string, param: string, max: number, defaultValue: number): Slider => ({
   label,
   isSetting: true,
   min: 1,
-  max: CITIES.length,
+  max,
   step: 1,
   defaultValue,
   format: String,
   getCommands: (value) => [{ verb: 'set', param, value }],
 });
 
-export const prices: RunningSystem<PriceFacts, PriceTag> = {
-  module: price,
-  scenario: {
-    ...(pacelcScenario as Scenario),
-    // A person waits for longer than a city does, and is done before the next turn.
-    params: { peerTimeoutUs: TIMEOUT_MS * ms, timeoutUs: 850 * ms, resendUs: 0 },
-    playbackUsPerSecond: 200 * ms,
-    workload: [],
-    script: [],
-    knobs: [],
-  },
-  scene: {
-    size: [360, HEIGHT],
-    place: createPriceScene(FIRST_PRICE, HEIGHT).place,
+function createScene({ height, cities }: Network): RunningSystem<PriceFacts>['scene'] {
+  const places = Object.entries(cities).map(([id, { at }]): [string, NodePlace] => [
+    id,
+    { at, shape: 'database', size: [id === 'singapore' ? 86 : 80, 60] },
+  ]);
+  const people = placePeople(height);
+  return {
+    size: [360, height],
+    place: () => Object.fromEntries(places),
     drawMessage,
     draw: (facts, run) => [
-      ...CITIES.flatMap((node) => drawCity(node, facts, run)),
-      ...Object.keys(PEOPLE).flatMap((node) => drawPerson(node, facts, run.getName(node))),
+      ...places.flatMap(([node]) => drawCity(node, facts, run)),
+      ...people.flatMap((person) => drawPerson(person, facts, run.getName(person.node))),
     ],
-  },
-  lanes: ['leo', 'singapore', 'dublin', 'bob', 'york', 'ann'],
-  clientGroups: [
-    { label: 'Writes', nodes: ['leo'] },
-    { label: 'Reads', nodes: ['bob', 'ann'] },
-  ],
-  statusNames: { right: 'right', error: 'error', unknown: 'unknown result', wrong: 'stale' },
-  gapUs: 224 * ms,
-  recentCount: 3,
-  getRequests(index) {
-    const turn = index % READERS.length;
-    const reader = READERS[turn];
-    if (reader) return [{ node: reader, op: { f: 'read' } }];
-    // Each price has two digits, and comes back only after 90 writes.
-    const value = `$${10 + ((index / READERS.length + 1) % 90)}`;
-    return turn === 0 ? [{ node: 'leo', op: { f: 'write', value } }] : [];
-  },
-  actions: {},
-  gauges: {},
-  sliders: {
-    delay: {
-      label: 'Delay to Singapore',
-      min: 10,
-      max: 500,
-      step: 10,
-      defaultValue: 90,
-      format: formatMs,
-      getCommands: (delayMs) => [
-        setDelay([CITY_LINKS[1]], delayMs),
-        setDelay([CITY_LINKS[2]], delayMs + EXTRA_DELAY_MS),
+  };
+}
+
+/** @param cities All but Singapore. */
+function createDelaySlider(cities: readonly string[]): Slider {
+  const maxExtraMs = Math.max(...cities.map((id) => EXTRA_DELAYS_MS[id] ?? 0));
+  const between = cities.length > 2 ? 'to' : 'and';
+  return {
+    label: 'Delay to Singapore',
+    min: 10,
+    max: 500,
+    step: 10,
+    defaultValue: 90,
+    format: formatMs,
+    getCommands: (delayMs) =>
+      cities.map((id) => setDelay([[id, 'singapore']], delayMs + (EXTRA_DELAYS_MS[id] ?? 0))),
+    describeLimit: ({ delay = 0 }) => ({
+      text: `Round trips take ${2 * delay} ${between} ${2 * (delay + maxExtraMs)} ms. The timeout is ${TIMEOUT_MS} ms.`,
+      isCrossed: 2 * (delay + maxExtraMs) >= TIMEOUT_MS,
+    }),
+  };
+}
+
+/** Returns the system with this many cities, all linked to each other. */
+export function createPrices(cityCount: keyof typeof NETWORKS): RunningSystem<PriceFacts, PriceTag> {
+  const network = NETWORKS[cityCount];
+  const { addedCities, addedLinks, lanes } = network;
+  const cities = Object.keys(network.cities);
+  const cityLinks = [...LESSON_LINKS, ...addedLinks.map(([a, b]) => [a, b] as const)];
+  return {
+    module: price,
+    scenario: adapt(pacelcScenario, {
+      nodes: [...pacelcScenario.nodes, ...addedCities.map((city) => ({ ...city, role: 'replica' }))],
+      links: [
+        ...pacelcScenario.links,
+        ...addedLinks.map(([a, b, delayMs]) => link(a, b, constantLatency(delayMs * ms))),
       ],
-      describeLimit: ({ delay = 0 }) => ({
-        text: `Round trips take ${2 * delay} and ${2 * (delay + EXTRA_DELAY_MS)} ms. The timeout is ${TIMEOUT_MS} ms.`,
-        isCrossed: 2 * (delay + EXTRA_DELAY_MS) >= TIMEOUT_MS,
-      }),
+      // A person waits for longer than a city does, and is done before the next turn.
+      params: { peerTimeoutUs: TIMEOUT_MS * ms, timeoutUs: 850 * ms, resendUs: 0 },
+      playbackUsPerSecond: 200 * ms,
+      workload: [],
+      script: [],
+      knobs: [],
+    }) as Scenario,
+    scene: createScene(network),
+    lanes,
+    clientGroups: [
+      { label: 'Writes', nodes: ['leo'] },
+      { label: 'Reads', nodes: ['bob', 'ann'] },
+    ],
+    statusNames: { right: 'right', error: 'error', unknown: 'unknown result', wrong: 'stale' },
+    gapUs: 224 * ms,
+    recentCount: 3,
+    getRequests(index) {
+      const turn = index % READERS.length;
+      const reader = READERS[turn];
+      if (reader) return [{ node: reader, op: { f: 'read' } }];
+      // Each price has two digits, and comes back only after 90 writes.
+      const value = `$${10 + ((index / READERS.length + 1) % 90)}`;
+      return turn === 0 ? [{ node: 'leo', op: { f: 'write', value } }] : [];
     },
-    loss: createLossSlider(CITY_LINKS),
-    w: createQuorumSlider('Your W', 'writeQuorum', 3),
-    r: createQuorumSlider('Your R', 'readQuorum', 1),
-  },
-  crashable: { york: [-24, 40], dublin: [24, 40], singapore: [-52, 12] },
-  cuttable: CITY_LINKS,
-  createJudge: createPriceJudge,
-};
+    actions: {},
+    gauges: {},
+    sliders: {
+      delay: createDelaySlider(cities.filter((id) => id !== 'singapore')),
+      loss: createLossSlider(cityLinks),
+      w: createQuorumSlider('Your W', 'writeQuorum', cityCount, cityCount),
+      r: createQuorumSlider('Your R', 'readQuorum', cityCount, 1),
+    },
+    crashable: Object.fromEntries(Object.entries(network.cities).map(([id, city]) => [id, city.crashButton])),
+    cuttable: cityLinks,
+    createJudge: (params, report) => createPriceJudge(cities, params, report),
+  };
+}

@@ -32,7 +32,8 @@ export function listFailureClaims(
   const expectFate = (fate: string) => (names: string) => {
     for (const name of splitNames(names)) expect(listWith(name).map((other) => other.fate)).toContain(fate);
   };
-  const names = '((?:New York|[A-Z]\\w*)(?: and (?:New York|[A-Z]\\w*))?)';
+  const name = '(?:New York|[A-Z]\\w*)';
+  const names = `(${name}(?:(?:, ${name})* and ${name})?)`;
   return [
     [
       new RegExp(`(?:Replica |Server )?${names} gave up after (\\d+\\sms), because`),

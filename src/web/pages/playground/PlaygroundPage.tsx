@@ -1,7 +1,8 @@
-/** Every lesson's playground, one at a time, with all its controls. The fragment is the lesson's slug. */
+/** Every lesson's playground, one at a time, with all its controls. The fragment is the playground's name. */
 
 import { lessons } from 'virtual:lessons';
 import { useEffect, useRef, useState } from 'react';
+import { resizePlayground } from '#/course/playground/playground';
 import { cacheLesson } from '#/web/pages/lesson/lesson-download';
 import { useAllProgress } from '#/web/progress/use-progress';
 import { Link, useHash } from '#/web/router';
@@ -9,28 +10,34 @@ import { PageTitle } from '#/web/router/PageTitle';
 import { Button, Notice, Status } from '#/web/ui';
 import { hasPlayground } from './load-playground';
 import styles from './PlaygroundPage.module.css';
+import { parsePlaygroundName } from './playground-name';
 import { SavedPlayground } from './SavedPlayground';
+import { SizeSwitch } from './SizeSwitch';
 import { SystemPicker } from './SystemPicker';
 import { useLinkedPlayground } from './use-linked-playground';
 
 const DEFAULT_SLUG = 'cap';
 
 /** Returns null until the fragment is known. Other fragments, such as the skip link's, keep the system. */
-function useChosenSlug(): string | null {
+function useChosenName(): string | null {
   const hash = useHash();
-  const [slug, setSlug] = useState<string | null>(null);
+  const [kept, setKept] = useState<string | null>(null);
+  const name = hash.slice(1) || DEFAULT_SLUG;
+  const linked = hasPlayground(parsePlaygroundName(name).slug) ? name : null;
   useEffect(() => {
-    if (hash !== location.hash) return;
-    const linked = hash.slice(1) || DEFAULT_SLUG;
-    setSlug((current) => (hasPlayground(linked) ? linked : (current ?? DEFAULT_SLUG)));
-  }, [hash]);
-  return slug;
+    if (hash === location.hash) setKept((current) => linked ?? current ?? DEFAULT_SLUG);
+  }, [hash, linked]);
+  // A new name counts at once, or the last playground would be given the new address's settings.
+  return kept && (linked ?? kept);
 }
 
 export function PlaygroundPage() {
-  const chosen = useChosenSlug();
-  const slug = chosen ?? DEFAULT_SLUG;
+  const name = useChosenName();
+  const { slug, size } = parsePlaygroundName(name ?? DEFAULT_SLUG);
+  const chosen = name === null ? null : slug;
   const loaded = useLinkedPlayground(chosen);
+  const playground = typeof loaded === 'object' ? resizePlayground(loaded, size) : null;
+  const largerSize = playground?.largerSize ?? null;
   const progress = useAllProgress();
   const pickerRef = useRef<HTMLElement>(null);
   const term = lessons.find((lesson) => lesson.slug === slug)?.term;
@@ -50,6 +57,7 @@ export function PlaygroundPage() {
           <span className="visually-hidden">Playground: </span>
           {term}
         </PageTitle>
+        {playground?.sizes && <SizeSwitch slug={slug} sizes={playground.sizes} current={largerSize} />}
         <Button variant="quiet" className={styles.toPicker} onClick={() => pickerRef.current?.focus()}>
           Other systems
         </Button>
@@ -58,8 +66,14 @@ export function PlaygroundPage() {
         </Link>
       </div>
       <div className={styles.frame} data-announcer-scope="">
-        {typeof loaded === 'object' && progress && (
-          <SavedPlayground key={slug} slug={slug} playground={loaded} progress={progress} isStandalone />
+        {playground && progress && (
+          <SavedPlayground
+            key={`${slug} ${largerSize}`}
+            slug={slug}
+            playground={playground}
+            progress={progress}
+            isStandalone
+          />
         )}
         {loaded === 'loading' && <Status>Loading the playground…</Status>}
         {loaded === 'failed' && (

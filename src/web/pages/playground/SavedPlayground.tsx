@@ -16,7 +16,7 @@ interface SavedPlaygroundProps extends Pick<PlaygroundPanelProps, 'playground' |
 
 export function SavedPlayground({ slug, progress, ...props }: SavedPlaygroundProps) {
   const linkText = new URLSearchParams(useSearch()).get(SETTINGS_PARAMETER);
-  const addresses = usePlaygroundAddresses(slug, props.isStandalone);
+  const addresses = usePlaygroundAddresses(slug, props.isStandalone, props.playground.largerSize);
   return (
     <ActiveRegion>
       <PlaygroundPanel
