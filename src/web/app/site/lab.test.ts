@@ -39,10 +39,10 @@ describe('settings', () => {
     [...document.querySelectorAll('label')].find(({ textContent }) => textContent === label)
       ?.control as HTMLInputElement;
 
-  test('are disabled while one that they need is off, and leave no move at their default', async () => {
+  test('are hidden while one that they need is off, and leave no move at their default', async () => {
     await open('/lab/#scenario=two-phase-commit');
     clickButtons('Settings');
-    const read = () => [getField('Give up after').disabled, readMoves()];
+    const read = () => [getField('Give up after') === undefined, readMoves()];
     expect(getField('Give up after').disabled).toBe(false);
     click(getField('Participants give up'));
     expect(read()).toEqual([true, ['setting gives-up false']]);
