@@ -126,12 +126,17 @@ test('a page without scripts shows a still with its numbers', async ({ browser, 
 
 test('a playground works offline once its lesson was opened', async ({ browser }) => {
   const { server, monitor, page, cleanUp } = await startIsolatedSite(browser);
-  await open(page, 'learn/cap/#sandbox');
+  // Its system is a script that it shares with other lessons.
+  await open(page, 'learn/causal/#sandbox');
   await server.close();
   monitor.allow(/ERR_CONNECTION_REFUSED/, 'lesson pages try the network before the cache');
   await page.reload();
-  await button(page.locator(PANEL), 'Crash A').click();
-  await expect(bars(page, 'any', 'unknown').first()).toBeVisible();
+  await page
+    .locator(PANEL)
+    .getByRole('button', { name: /^Crash / })
+    .first()
+    .click();
+  await expect(button(page.locator(PANEL), /^Restart /)).toBeVisible();
   await cleanUp();
 });
 

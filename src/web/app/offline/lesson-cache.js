@@ -6,7 +6,8 @@
 /**
  * Registers the event handlers. The build appends the call.
  * @param {any} worker The service worker's global scope.
- * @param {{ slug: string, file: string, bytes: number }[]} courseLessons Each lesson's script and compressed size.
+ * @param {{ slug: string, file: string, bytes: number }[]} courseLessons Each lesson's scripts, with their
+ * compressed sizes. Several lessons can have the same one.
  */
 // biome-ignore lint/correctness/noUnusedVariables: the build appends the call.
 function installLessonCache(worker, courseLessons) {
@@ -26,15 +27,19 @@ function installLessonCache(worker, courseLessons) {
     await cache.put(url, response);
   }
 
-  async function findUncached() {
+  /** Lists each missing script of some lessons once. */
+  async function findUncached(/** @type {'all' | unknown[]} */ slugs) {
     const cached = await (await caches.open(cacheName)).keys();
-    return courseLessons.filter(({ file }) => !cached.some(({ url }) => url === scope + file));
+    const missing = courseLessons
+      .filter(({ slug }) => slugs === 'all' || slugs.includes(slug))
+      .filter(({ file }) => !cached.some(({ url }) => url === scope + file));
+    return [...new Map(missing.map((script) => [script.file, script])).values()];
   }
 
   async function cacheLessons(/** @type {'all' | unknown[]} */ slugs) {
     const cache = await caches.open(cacheName);
     if (slugs === 'all') await cache.put(ALL_LESSONS_KEY, new Response());
-    const lessons = (await findUncached()).filter(({ slug }) => slugs === 'all' || slugs.includes(slug));
+    const lessons = await findUncached(slugs);
     await Promise.all(lessons.map(({ file }) => cacheScript(cache, scope + file)));
   }
 
@@ -65,7 +70,7 @@ function installLessonCache(worker, courseLessons) {
    */
   async function handleMessage(/** @type {MessageEvent} */ { data, ports }) {
     await cacheLessons(data.keep).catch(() => {});
-    ports[0]?.postMessage((await findUncached()).reduce((sum, { bytes }) => sum + bytes, 0));
+    ports[0]?.postMessage((await findUncached('all')).reduce((sum, { bytes }) => sum + bytes, 0));
   }
 
   /** @type {(type: string, handle: (event: any) => void) => void} */
