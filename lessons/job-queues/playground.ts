@@ -31,7 +31,7 @@ export default definePlayground({
   goals: [
     {
       id: 'behind-a-rerun',
-      text: 'In “Timeout”, make a new order wait for a needless rerun of a job.',
+      text: 'In “Timeout”, make a new order wait for the rerun of a job that hasn’t failed.',
       hint: 'Make the work take much longer than the visibility timeout.',
       conclusion: 'A timeout that is too short also wastes workers, so other orders wait.',
       needs: [{ row: 'timeout', tag: 'crowded-out' }],
