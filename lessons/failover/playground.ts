@@ -47,7 +47,7 @@ export default definePlayground({
       id: 'healthy-but-stalled',
       text: 'Make “Wait for one” reject an order, while all databases run and the primary answers.',
       hint: 'Cut A’s links to B and C, and wait until five orders have piled up.',
-      conclusion: 'The primary answered the last check, so it stays. But it can’t confirm alone.',
+      conclusion: 'The primary still answered. But it confirms no order until a replica has it.',
       needs: [{ row: 'once', tag: 'stalled' }],
       solution: [...cutBothReplicas],
     },

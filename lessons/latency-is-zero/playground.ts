@@ -46,7 +46,7 @@ export default definePlayground({
     },
     {
       id: 'needless-hedge',
-      text: 'Make “Hedged” ask twice for a menu, and gain nothing by it.',
+      text: 'Make “Hedged” ask twice for a menu, although its first request gets the answer.',
       hint: 'It asks again after 200 ms. Move Nora away, until a normal answer takes longer than that.',
       conclusion: 'If the timer is too short, healthy requests go out twice.',
       needs: [{ row: 'hedged', tag: 'needless-hedge' }],

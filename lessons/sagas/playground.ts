@@ -34,7 +34,7 @@ export default definePlayground({
     },
     {
       id: 'faster-is-worse',
-      text: 'Make “Undo only” leave a room booked, using only the delay. No steady delay does that.',
+      text: 'Make “Undo only” leave a room booked, just by changing the delay at the right moment.',
       hint: 'Set the longest delay, and wait for a “book” to the hotel. Then make the link fast again, in one quick move.',
       conclusion: 'The link got faster, so “cancel” overtook “book”. Even a repair can cause the race.',
       needs: [{ row: 'undo', tag: 'overtaken' }],

@@ -92,8 +92,9 @@ function describeUndone(trip: Trip): string {
   const [first] = undone;
   if (!first) return 'Nothing was booked.';
   const subject = isFreedAfterCrash(trip) ? 'Thanks to its log, it' : 'The site';
-  const duration = formatDuration((first.cancelledAt ?? 0) - (first.bookedAt ?? 0));
-  return `${subject} cancelled ${formatItems(undone)}, ${duration} after the first booking.`;
+  const doneAt = Math.max(...undone.map(({ cancelledAt = 0 }) => cancelledAt));
+  const duration = formatDuration(doneAt - (first.bookedAt ?? 0));
+  return `${subject} cancelled ${formatItems(undone)} within ${duration} of the first booking.`;
 }
 
 function describeStranded(trip: Trip): string {

@@ -169,7 +169,7 @@ function listClaims(trip: OracleTrip, all: readonly OracleTrip[], outcome: KeptO
   const parseItems = (items: string) => [...items.matchAll(/seat|room/g)].map(([item]) => NODES[item]).join();
   const isUndone = (items: string, time: string) => {
     const undone = steps.filter(({ undo }) => undo);
-    const durationUs = (undone[0]?.undo?.at ?? 0) - (undone[0]?.booking?.at ?? 0);
+    const durationUs = Math.max(...undone.map(({ undo }) => undo?.at ?? 0)) - (undone[0]?.booking?.at ?? 0);
     return parseItems(items) === undone.map(({ node }) => node).join() && formatDuration(durationUs) === time;
   };
   const claim = (source: string, holds: (...groups: string[]) => unknown): Claim => [
@@ -220,9 +220,9 @@ function listClaims(trip: OracleTrip, all: readonly OracleTrip[], outcome: KeptO
       steps.some(({ isOvertaken, undo }) => isOvertaken && undo),
     ),
     claim('Nothing was booked', () => steps.every(({ booking }) => !booking)),
-    claim(`The site cancelled ${ITEMS}, ([\\d.]+ m?s) after the first booking`, isUndone),
+    claim(`The site cancelled ${ITEMS} within ([\\d.]+ m?s) of the first booking`, isUndone),
     claim(
-      `Thanks to its log, it cancelled ${ITEMS}, ([\\d.]+ m?s) after the first booking`,
+      `Thanks to its log, it cancelled ${ITEMS} within ([\\d.]+ m?s) of the first booking`,
       (items, time) => isUndone(items, time) && isFreedAfterCrash(trip),
     ),
     claim('The seat and the room are booked, but Nora was never told', () => kept.length === 2 && !answer),

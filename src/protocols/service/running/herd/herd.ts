@@ -93,7 +93,9 @@ export const herd: RunningSystem<HerdFacts, HerdTag> = {
       read({ outage }, nowUs) {
         if (!outage) return { value: null, text: '–', tone: 'plain' };
         const value = Math.round(((outage.toUs ?? nowUs) - outage.fromUs) / second);
-        return { value, text: `${value} s`, tone: outage.toUs === null ? 'waiting' : 'plain' };
+        return outage.toUs === null
+          ? { value, text: `${value}+ s`, tone: 'waiting' }
+          : { value, text: `${value} s`, tone: 'plain' };
       },
     },
   },
