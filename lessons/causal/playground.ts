@@ -19,7 +19,7 @@ export default definePlayground({
     {
       id: 'sequencer',
       label: 'Sequencer',
-      rule: 'Bob’s phone numbers all messages, and every phone follows these numbers.',
+      rule: 'Bob’s phone orders all messages and passes them on, so the Ann–Cem link is unused.',
       params: { order: 'first is sequencer' },
     },
   ],
@@ -45,7 +45,7 @@ export default definePlayground({
       id: 'pile-up',
       text: 'Make one phone in “Causal” hold back two messages at once.',
       hint: 'Cut the link between Ann and Cem. Bob still hears from both, and keeps writing.',
-      conclusion: 'Messages that have arrived pile up while their causes are missing.',
+      conclusion: 'They wait for a missing cause. “Sequencer” never uses the Ann–Cem link.',
       needs: [{ row: 'causal', tag: 'piled up' }],
       solution: [{ type: 'cut', link: 'Ann-Cem' }],
     },

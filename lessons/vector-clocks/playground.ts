@@ -19,7 +19,7 @@ export default definePlayground({
     {
       id: 'vectors',
       label: 'Vectors',
-      rule: 'A phone drops a plan only for a version that dominates it.',
+      rule: 'A phone drops a plan only for a version that dominates it. The chooser’s counter is blue.',
       params: { merge: 'siblings' },
     },
   ],

@@ -205,7 +205,10 @@ export class ChatJudge implements RunningJudge<ChatFacts> {
     this.facts = { ...this.facts, heldCounts: { ...this.facts.heldCounts, [node]: held.length } };
     for (const { call, author } of held) {
       const tracked = this.posts.get(call) as TrackedPost;
-      if (tracked.hold && !tracked.showings[tracked.hold.node]) continue;
+      // Of two servers that hold a post, the first is described, unless only the second has a pile.
+      const { hold } = tracked;
+      const isNewPile = held.length > 1 && hold?.node !== node && !hold?.tags.includes('piled up');
+      if (hold && !tracked.showings[hold.node] && !isNewPile) continue;
       const source = hasCoordinator(this.params) ? this.params.coordinator : author;
       const missing = [...this.posts.values()].findLast(
         (other) => isFirst(source, other, tracked) && !other.arrivals[node] && !other.showings[node],

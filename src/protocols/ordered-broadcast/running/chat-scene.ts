@@ -86,7 +86,7 @@ function drawServer(story: Story, facts: ChatFacts, run: SceneRun, server: NodeV
 }
 
 /** Returns the text of a message between servers, or null for one that isn't drawn. */
-function nameMessage(message: Parameters<typeof asMessage>[0]): string | null {
+export function nameMessage(message: Parameters<typeof asMessage>[0]): string | null {
   const { kind, body } = asMessage<ChatMessages>(message);
   switch (kind) {
     case 'request':
@@ -119,7 +119,8 @@ export function createChatScene(story: Story): RunningSystem<ChatFacts>['scene']
     drawMessage(message) {
       const text = nameMessage(message);
       if (text === null || !(message.from in story.users && message.to in story.users)) return null;
-      return message.kind === 'post' ? { text, tone: 'stored', look: 'solid', size: 14 } : { text, size: 14 };
+      const token: Token = message.kind === 'post' ? { tone: 'stored', look: 'solid' } : {};
+      return story.hidesTexts ? token : { ...token, text, size: 14 };
     },
   };
 }

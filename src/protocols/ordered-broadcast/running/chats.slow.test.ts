@@ -7,6 +7,7 @@ import { getLinkId } from '#/engine/running/session';
 import { type Claim, checkClaims, parseMs, traceMessages } from '#/engine/running/trace-oracle.fixture';
 import type { Entry, OperationRecord } from '#/engine/sim';
 import { findMissingCause, findOrderConflict, findStaleRead } from '../anomalies';
+import type { ChatFacts } from './chat-judge';
 import { dinnerChat, quizShow, teamChat } from './chats';
 import { type ChatPost, MAX_BACKLOG, type Replica } from './roles';
 
@@ -275,6 +276,23 @@ describe('the judge of a running chat', () => {
       }
   });
 
+  it('reports a pile as soon as one phone holds two posts back', () => {
+    for (const link of teamChat.cuttable.map(getLinkId))
+      for (const start of range(6)) {
+        const { session, wait } = recordSession(teamChat, [toDesign('causal')]);
+        const run = session.runs[0] as EndlessRun;
+        const hasPile = () =>
+          Object.values((run.getMoment().facts as ChatFacts).heldCounts).some((count) => count > 1);
+        wait((3 + start / 2) * teamChat.gapUs);
+        session.apply({ type: 'cut', link });
+        for (let step = 0; step < 200 && !hasPile(); step++) wait(teamChat.gapUs / 14);
+        expect(
+          run.outcomes.flatMap((outcome) => outcome.listTags()),
+          `${link}, ${start}`,
+        ).toContain('piled up');
+      }
+  });
+
   it.each(STORIES)('is never late because of a slider’s delay alone: $harms', ({ system, orders }) => {
     const { session, runs, waitGaps } = recordSession(system, orders.map(toDesign));
     for (const [slider, { max }] of Object.entries(system.sliders))
@@ -356,7 +374,7 @@ function listClaims(test: Case, outcome: KeptOutcome): Claim[] {
         if (order === 'causal') expect(oracle.causes.get(text)).toContain(other);
         else expect(getShownId(hub, other)).toBeLessThan(getShownId(hub, text));
         expect(getArrival(other, node)?.id ?? Infinity).toBeGreaterThan(arrival.id);
-        // A post that two servers hold is described at the second only once the first has shown it.
+        // A post that two servers hold may be described at the second only later.
         expect([arrival.id, endId].map((id) => getFate(listTries(other, node)[0], id))).toContain(
           FATES[fate],
         );

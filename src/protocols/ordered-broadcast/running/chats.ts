@@ -6,11 +6,11 @@ import { constantLatency, link } from '#/engine/scenario/builders';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { defineProtocol } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
-import { ms, second } from '#/engine/units';
+import { ms } from '#/engine/units';
 import { chat } from '../chat';
 import baseScenario from '../scenarios/spectrum';
 import { type ChatFacts, ChatJudge, type ChatTag } from './chat-judge';
-import { createChatScene, getOffsets } from './chat-scene';
+import { createChatScene, getOffsets, nameMessage } from './chat-scene';
 import { type ChatDisk, type ChatMessages, type ChatParams, person, server } from './roles';
 import { getUserId, type Story } from './story';
 
@@ -73,6 +73,7 @@ function createChat(story: Story): RunningSystem<ChatFacts, ChatTag> {
     },
     scene: createChatScene(story),
     lanes: [...servers, ...servers.map(getUserId)],
+    ...(story.hidesTexts && { nameMessage: (message) => nameMessage(message) ?? message.kind }),
     clientGroups: Object.entries(users).map(([id, label]) => ({ label, nodes: [getUserId(id)] })),
     statusNames: story.statusNames,
     gapUs,
@@ -130,6 +131,12 @@ export const quizShow = createChat({
   ],
 });
 
+/** One for each round. There are enough that the texts of a test's run are unique. */
+const TABLES = (
+  'ads apps bills cards carts deals logs users jobs files tags notes keys maps fees links pages ' +
+  'plans posts rates roles rules sales seats shops sites tasks teams tests tips tools trips votes'
+).split(' ');
+
 /** In each round, Cem and Ann ask about a table, and Bob answers Ann if he sees her question. */
 export const teamChat = createChat({
   users: FRIENDS,
@@ -137,16 +144,18 @@ export const teamChat = createChat({
   nameServer: (id) => `${id}’s phone`,
   harms: ['early'],
   statusNames: { ...STATUS_NAMES, wrong: 'too early' },
+  hidesTexts: true,
   gapUs: 1400 * ms,
-  playbackUsPerSecond: second,
+  playbackUsPerSecond: 625 * ms,
   delayMs: 500,
   delays: { 'ann-cem': { label: 'Ann–Cem delay', link: ['Ann', 'Cem'], maxMs: 3500 } },
   getRound(number) {
-    const question = `#${number} Still used?`;
+    const table = TABLES[(number - 1) % TABLES.length];
+    const question = `Need ${table}?`;
     return [
-      [{ server: 'Cem', draft: { text: `#${number} Delete it?` } }],
+      [{ server: 'Cem', draft: { text: `Delete ${table}?` } }],
       [{ server: 'Ann', draft: { text: question } }],
-      [{ server: 'Bob', draft: { text: `#${number} Yes.`, question, otherwise: `#${number} Lunch?` } }],
+      [{ server: 'Bob', draft: { text: `Yes, ${table}.`, question, otherwise: `Back up ${table}.` } }],
     ];
   },
 });

@@ -16,6 +16,8 @@ export interface Story {
   /** What counts as wrong. Without `early`, a post before its cause counts as `swapped`. */
   readonly harms: readonly Anomaly[];
   readonly statusNames: RunningSystem['statusNames'];
+  /** True if messages cross the stage without their texts. */
+  readonly hidesTexts?: boolean;
   readonly gapUs: Micros;
   readonly playbackUsPerSecond: Micros;
   /** Every link's usual delay, which is also the lowest value and the step of each slider. */

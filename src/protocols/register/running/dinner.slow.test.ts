@@ -67,7 +67,8 @@ function createOracle(trace: readonly Entry[], merge: string) {
           ' ',
         )
       : `v${getNumber(turn)}`;
-  const formatPlan = (turn: number) => `${DISHES[turn % 3]} (${getStamp(turn)})`;
+  const formatPlan = (turn: number) =>
+    merge === 'siblings' ? DISHES[turn % 3] : `${DISHES[turn % 3]} (${getStamp(turn)})`;
   const toPhone = (name = '') => PHONES[NAMES.indexOf(name)];
 
   return ({ id, endUs, moment }: KeptOutcome) => {
@@ -111,9 +112,9 @@ function createOracle(trace: readonly Entry[], merge: string) {
       },
     ];
     const claims: Claim[] = [
-      [/(\w+) chose (\w+ \(.+?\))/, checkOwn],
+      [/(\w+) chose (\w+(?: \(.+?\))?)/, checkOwn],
       [/to end a conflict/, () => expect(own?.before.length).toBeGreaterThan(1)],
-      [/after seeing (\w+ \(.+?\))/, (plan) => expect([plan]).toEqual(own?.before.map(formatPlan))],
+      [/after seeing (\w+(?: \(.+?\))?)/, (plan) => expect([plan]).toEqual(own?.before.map(formatPlan))],
       [/All three phones then had only this plan/, () => expect(isAgreed).toBe(true)],
       [
         /(\w+)’s (\w+ \(.+?\)) lost (a tie )?to (\w+)’s (older|newer) (\w+ \(.+?\))/,
@@ -144,11 +145,15 @@ function createOracle(trace: readonly Entry[], merge: string) {
       ],
       [/because the numbers are equal/, () => expect(new Set(conflict?.after.map(getNumber)).size).toBe(1)],
       [
-        /because no version dominates/,
-        () => {
-          const isAhead = (a: number, b: number) =>
-            PHONES.some((phone) => (getVector(a)[phone] ?? 0) > (getVector(b)[phone] ?? 0));
-          expect(siblings.every((other) => isAhead(turn, other) && isAhead(other, turn))).toBe(true);
+        /because (\w+ is ahead in counter [^.]+)/,
+        (list = '') => {
+          const turns = [turn, ...siblings];
+          const leads = turns.map((a) => {
+            const isAhead = (phone: string) =>
+              turns.every((b) => a === b || (getVector(a)[phone] ?? 0) > (getVector(b)[phone] ?? 0));
+            return `${DISHES[a % 3]} in ${PHONES.filter(isAhead).find((phone) => phone === PHONES[a % 3])}`;
+          });
+          expect(splitNames(list.replace('is ahead in counter', 'in'))).toEqual(leads);
         },
       ],
       miss('the update was lost', ['lost']),
@@ -164,7 +169,8 @@ function createOracle(trace: readonly Entry[], merge: string) {
       ],
     ];
     const siblingCount = new Set(steps.flatMap(({ after }) => (after.length > 1 ? after : []))).size;
-    return { tags, claims, siblingCount };
+    const label = own ? `${DISHES[turn % 3]} ${getStamp(turn)}` : 'can’t choose';
+    return { tags, claims, siblingCount, label };
   };
 }
 
@@ -204,9 +210,10 @@ describe('the judge of a dinner plan', () => {
     for (const run of runs) {
       const readOutcome = createOracle(run.trace, run.params.merge);
       for (const [outcome, text] of run.outcomes) {
-        const { tags, claims, siblingCount } = readOutcome(outcome);
+        const { tags, claims, siblingCount, label } = readOutcome(outcome);
         const { value } = dinner.gauges.siblings?.read(outcome.moment.facts as PlanFacts, 0) ?? {};
         expect([outcome.status, outcome.listTags(), value], text).toEqual([tags[0], tags, siblingCount]);
+        expect(outcome.explain().marks[0]?.label, text).toBe(label);
         checkClaims(text, claims, seen);
         for (const [pattern] of claims) known.add(pattern.source);
       }

@@ -10,7 +10,7 @@ import { dinnerPlan } from '..';
 import dinnerScenario from '../scenarios/vector-clocks';
 import { getFood } from '../scenes/phones';
 import type { RegisterMessages } from '../types';
-import { getChooser, PEOPLE, type Plan } from './plan';
+import { getChooser, hasVector, PEOPLE, type Plan } from './plan';
 import { createPlanJudge, type PlanFacts, type PlanTag } from './plan-judge';
 
 const LINKS = [
@@ -25,22 +25,30 @@ const PERSON_OFFSETS: Readonly<Record<string, Point>> = { A: [-46, 64], B: [46, 
 
 const placePhone = (at: Point): NodePlace => ({ at, shape: 'box', size: [140, 80] });
 
+const COUNTER_PITCH = 35;
+
+/** Draws each plan as its dish and its version. Of a vector, only the chooser's counter stands out. */
 function drawPlans(plans: readonly Plan[], node: string, at: SceneRun['at']): Mark[] {
   if (plans.length === 0) return [{ type: 'text', node, at: at(node, 0, 8), text: 'no plan', isLight: true }];
   const pitch = plans.length > 2 ? 18 : 24;
-  return plans.flatMap(({ turn, stamp }, index): Mark[] => {
-    const { dish } = getChooser(turn);
+  return plans.flatMap((plan, index): Mark[] => {
+    const { dish, phone } = getChooser(plan.turn);
     const dy = 10 + (index - (plans.length - 1) / 2) * pitch;
-    const text = { type: 'text', node, text: stamp, size: 14, tone: 'stored' } as const;
-    if (plans.length > 1)
-      return [
-        { type: 'glyph', node, at: at(node, -55, dy), glyph: getFood(dish), size: 19, alt: dish },
-        { ...text, at: at(node, -42, dy), align: 'start' },
-      ];
+    const counters = plan.stamp.split(' ');
+    const left = (-counters.length * COUNTER_PITCH) / 2;
+    const size = plans.length > 1 ? 19 : 26;
     return [
-      { type: 'glyph', node, at: at(node, -24, 1), glyph: getFood(dish), size: 28 },
-      { type: 'text', node, at: at(node, -5, 1), align: 'start', text: dish, size: 15, isLight: true },
-      { ...text, at: at(node, 0, 26) },
+      { type: 'glyph', node, at: at(node, left, dy), glyph: getFood(dish), size, alt: dish },
+      ...counters.map(
+        (text, place): Mark => ({
+          type: 'text',
+          node,
+          at: at(node, left + (place + 1) * COUNTER_PITCH - 2, dy),
+          text,
+          size: 14,
+          ...(hasVector(plan) && !text.startsWith(phone) ? { isLight: true } : { tone: 'stored' }),
+        }),
+      ),
     ];
   });
 }
@@ -74,7 +82,7 @@ export const dinner: RunningSystem<PlanFacts, PlanTag> = {
     ...(dinnerScenario as Scenario),
     // A person gives up on a phone that is off before the next turn.
     params: { ...dinnerScenario.params, resendUs: 293 * ms, timeoutUs: 100 * ms },
-    playbackUsPerSecond: 120 * ms,
+    playbackUsPerSecond: 80 * ms,
     workload: [],
     knobs: [],
     actions: [],
@@ -86,7 +94,8 @@ export const dinner: RunningSystem<PlanFacts, PlanTag> = {
     drawMessage(message) {
       const [dish, ...others] = listDishes(message);
       if (!dish) return null;
-      return { glyph: others.length > 0 ? 'mail' : getFood(dish), size: 24 };
+      // A choice sends one plan, so an update with several is a repeat.
+      return others.length > 0 ? { size: 7 } : { glyph: getFood(dish), size: 20 };
     },
   },
   lanes: PEOPLE.map(({ phone }) => phone),

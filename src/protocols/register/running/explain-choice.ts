@@ -8,6 +8,7 @@ import {
   type Comparison,
   getChooser,
   getPhoneOwner,
+  hasVector,
   listEntries,
   type Plan,
   type Update,
@@ -15,7 +16,8 @@ import {
 
 const getDish = ({ turn }: Plan) => getChooser(turn).dish;
 const getName = ({ turn }: Plan) => getChooser(turn).name;
-const formatPlan = (plan: Plan) => `${getDish(plan)} (${plan.stamp})`;
+/** A vector is too heavy for a sentence. The lanes have it. */
+const formatPlan = (plan: Plan) => (hasVector(plan) ? getDish(plan) : `${getDish(plan)} (${plan.stamp})`);
 const formatPhone = (phone: string) => `${getPhoneOwner(phone).name}’s phone`;
 
 /** Names one plan with its version, and several without. */
@@ -40,8 +42,12 @@ function describeDefeat({ plan }: Choice, { rivals, phone }: Comparison, isErase
     : `${defeat} on ${formatPhone(phone)}.`;
 }
 
-function describeConflict({ phone, rivals }: Comparison, { merge }: Params): string {
-  const reason = merge === 'siblings' ? 'no version dominates' : 'the numbers are equal';
+function describeConflict({ plan }: Choice, { phone, rivals }: Comparison, { merge }: Params): string {
+  const leads = [plan, ...rivals].map(
+    (other, index) =>
+      `${getDish(other)} ${index === 0 ? 'is ahead in counter' : 'in'} ${getChooser(other.turn).phone}`,
+  );
+  const reason = merge === 'siblings' ? formatList(leads) : 'the numbers are equal';
   return `${formatPhone(phone)} kept it beside ${formatPlans(rivals)}, because ${reason}.`;
 }
 
@@ -65,7 +71,8 @@ function describeOutcome(choice: Choice, status: Status, endUs: Micros, params: 
   if (status === 'right') return { text: `${opening} All three phones then had only this plan.` };
   if (defeat && (status === 'wrong' || !conflict))
     return { text: describeDefeat(choice, defeat, status === 'wrong'), comparison: defeat };
-  if (conflict) return { text: `${opening} ${describeConflict(conflict, params)}`, comparison: conflict };
+  if (conflict)
+    return { text: `${opening} ${describeConflict(choice, conflict, params)}`, comparison: conflict };
   return { text: `${opening} ${describeMiss(choice, endUs)}` };
 }
 

@@ -36,6 +36,8 @@ export interface Plan {
   isResent: boolean;
 }
 
+export const hasVector = ({ stamp }: Plan): boolean => !stamp.startsWith('v');
+
 /** A phone has compared a plan with others, because an update has arrived. */
 export interface Comparison {
   readonly phone: string;
