@@ -1,24 +1,19 @@
 import { definePlayground } from '#/course/author';
 import { takeover } from '#/protocols/failover/running/takeover';
 
-const cutBothReplicas = [
-  { type: 'cut', link: 'A-B' },
-  { type: 'cut', link: 'A-C' },
-] as const;
-
 export default definePlayground({
   system: takeover,
   rows: [
     {
       id: 'async',
       label: 'No wait',
-      rule: 'The primary says “saved” at once. One replica’s answer is enough for a failover.',
+      rule: 'The primary says “saved” at once, and copies the order later.',
       params: {},
     },
     {
       id: 'once',
       label: 'Wait for one',
-      rule: '“Saved” waits for one replica. One replica’s answer is enough for a failover.',
+      rule: '“Saved” waits for one replica. A failover needs only one replica’s answer.',
       params: { replicasToWaitFor: 1 },
     },
     {
@@ -32,39 +27,43 @@ export default definePlayground({
   meters: [
     { type: 'gauge', gauge: 'lost', label: 'lost' },
     { type: 'wait', label: 'wait' },
-    { type: 'gauge', gauge: 'rejected', label: 'rejected' },
   ],
   goals: [
     {
-      id: 'lost-without-crash',
-      text: 'Make “No wait” lose a saved order, without crashing any database.',
-      hint: 'Cut A’s links to B and C, so that only A has the new orders. Then cut the link between the shop and A.',
-      conclusion: 'The shop can’t tell a cut from a crash, so it replaced a running primary.',
-      needs: [{ row: 'async', tag: 'no-crash' }],
-      solution: [...cutBothReplicas, 2, { type: 'cut', link: 'shop-A' }],
+      id: 'saved-then-lost',
+      text: 'Make “No wait” lose a saved order.',
+      hint: 'Crash the primary while only it has the newest order. Then wait until a replica takes over.',
+      conclusion: 'The shop heard “saved”, but the new primary had no copy.',
+      needs: [{ row: 'async', tag: 'wrong' }],
+      solution: [2, { type: 'crash', node: 'A' }],
     },
     {
       id: 'healthy-but-stalled',
-      text: 'Make “Wait for one” reject an order, while all databases run and the primary answers.',
-      hint: 'Cut A’s links to B and C, and wait until five orders have piled up.',
-      conclusion: 'The primary still answered. But it confirms no order until a replica has it.',
+      text: 'Make “Wait for one” reject an order, while its primary runs.',
+      hint: 'Crash both replicas, and let five orders pile up.',
+      conclusion: 'The primary runs, but can’t say “saved” until a replica answers.',
       needs: [{ row: 'once', tag: 'stalled' }],
-      solution: [...cutBothReplicas],
+      solution: [
+        { type: 'crash', node: 'B' },
+        { type: 'crash', node: 'C' },
+      ],
     },
     {
-      id: 'five-in-one-failover',
-      text: 'Make “Wait for one” lose five orders in one failover, while “Ask both” keeps them.',
-      hint: 'Cut the link A–C, and let C miss six orders. Then cut the link between the shop and B, and crash A.',
-      conclusion: '“Ask both” kept the orders, but can’t sell until a second database answers.',
+      id: 'kept-by-asking-both',
+      text: 'Make “Wait for one” lose a saved order that “Ask both” keeps.',
+      hint: 'Crash one replica, and let it miss four orders. Then crash the other two databases, wait a moment, and restart the first.',
+      conclusion: '“Ask both” kept it, but can’t sell while only one database answers.',
       needs: [
         { row: 'twice', tag: 'protected' },
-        { row: 'once', tag: 'mass-loss', isSameRequest: true },
+        { row: 'once', tag: 'wrong', isSameRequest: true },
       ],
       solution: [
-        { type: 'cut', link: 'A-C' },
-        6,
-        { type: 'cut', link: 'shop-B' },
+        { type: 'crash', node: 'C' },
+        4,
         { type: 'crash', node: 'A' },
+        { type: 'crash', node: 'B' },
+        1,
+        { type: 'restart', node: 'C' },
       ],
     },
   ],

@@ -3,7 +3,6 @@
 import type { Explanation } from '#/engine/running/running-system';
 import type { EntryOf, Micros } from '#/engine/sim';
 import { formatDuration, formatList } from '#/engine/text';
-import { getCustomer } from '../labels';
 import type { Receipt } from '../types';
 import { MAX_WAITING } from './roles';
 
@@ -94,30 +93,30 @@ function describeConfirmation({ id, invoked, request, confirmation }: TrackedOrd
   const condition = stored
     ? `after ${stored.sent.from} had stored the order`
     : 'without waiting for a replica';
-  return `${resent}${primary} said “saved” ${condition}. ${getCustomer(id)} waited ${formatDuration(at - invoked.at)}.`;
+  return `${resent}${primary} said “saved” ${condition}. Order #${id} waited ${formatDuration(at - invoked.at)}.`;
 }
 
 function describeOrder(order: TrackedOrder, verdict: Verdict): string {
-  const name = getCustomer(order.id);
+  const name = `order #${order.id}`;
   switch (verdict.state) {
     case 'confirmed':
       return describeConfirmation(order);
     case 'rejected': {
-      const rejection = `The shop rejected ${name}’s order, because ${MAX_WAITING} orders were waiting.`;
+      const rejection = `The shop rejected ${name}, because ${MAX_WAITING} orders were waiting.`;
       return verdict.check ? `${describeCheck(verdict.check)} ${rejection}` : rejection;
     }
     case 'waiting':
-      return `${describeCheck(verdict.check)} ${name} hasn’t heard “saved”.`;
+      return `${describeCheck(verdict.check)} The shop hasn’t heard “saved” for ${name}.`;
     case 'protected': {
       const { replica, primary } = verdict.check;
       const holders = formatList(['A', 'B', 'C'].filter((node) => node !== replica));
-      return `Only ${replica} answered, and it lacked ${name}’s saved order. The shop didn’t replace ${primary}, so ${holders} kept the order.`;
+      return `Only ${replica} answered, and it lacked saved ${name}. The shop didn’t replace ${primary}, so ${holders} kept the order.`;
     }
     case 'lost': {
       const { takeover, holder, lostCount } = verdict;
       const { to } = takeover.sent;
       return [
-        `${to} took over without ${name}’s saved order, whose copy to ${to} ${describeCopy(order.copies[to])}.`,
+        `${to} took over without saved ${name}, whose copy to ${to} ${describeCopy(order.copies[to])}.`,
         ...(holder ? [`${holder} had the order, but didn’t answer the shop.`] : []),
         ...(lostCount > 1 ? [`This failover lost ${lostCount} orders.`] : []),
       ].join(' ');

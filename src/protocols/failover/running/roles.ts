@@ -7,8 +7,11 @@ import type { Context, NodeId, Role } from '#/engine/sim';
 import { ms } from '#/engine/units';
 import type { FailoverParams, Primary, Receipt } from '../types';
 
-/** The shop rejects new orders while this many are unconfirmed. A log keeps as many IDs, to recognise a repeat. */
+/** The shop rejects new orders while this many are unconfirmed. */
 export const MAX_WAITING = 5;
+export const SHOWN_ORDERS = 4;
+/** Enough to recognise a repeat, and to tell which of the shown orders a log has. */
+const KEPT_IDS = MAX_WAITING + SHOWN_ORDERS;
 /** Longer than a round trip, so that no answer to a check arrives during the next one. */
 const CHECK_TIMEOUT_US = 250 * ms;
 const RESEND_US = 450 * ms;
@@ -162,13 +165,11 @@ function saveOrders(ctx: TakeoverContext, state: DatabaseState, { epoch, ids }: 
     const log = {
       ...old,
       length: old.length + added.length,
-      ids: [...old.ids, ...added].slice(-MAX_WAITING),
+      ids: [...old.ids, ...added].slice(-KEPT_IDS),
     };
     ctx.persist('log', log);
-    for (const replica of listReplicas(ctx)) {
-      const lagUs = ctx.params.lagUs * (replica === ctx.nodes('database').at(-1) ? 2 : 1);
-      ctx.after(`send #${log.length} to ${replica}`, lagUs, { replica, log });
-    }
+    for (const replica of listReplicas(ctx))
+      ctx.after(`send #${log.length} to ${replica}`, ctx.params.lagUs, { replica, log });
   }
   // The oldest order may be a repeat whose confirmation was lost.
   const { length, ids: known } = getLog(ctx);

@@ -15,26 +15,24 @@ import {
   getOrderId,
   type Log,
   MAX_WAITING,
+  SHOWN_ORDERS,
   type TakeoverMessages,
   type Version,
 } from './roles';
 
 /**
- * `no-crash`: it was lost, and no database has been down since it was placed.
- * `mass-loss`: it is one of at least five orders that one failover has lost.
- * `stalled`: it was rejected while no database was down, and the primary had answered that it waits for a replica.
+ * `stalled`: it was rejected while the primary was running, and had answered that it waits for a replica.
  * `protected`: the only replica that answered lacked it, and wasn't promoted.
  */
-export type TakeoverTag = Status | 'no-crash' | 'mass-loss' | 'stalled' | 'protected';
+export type TakeoverTag = Status | 'stalled' | 'protected';
 
 export interface TakeoverFacts {
   /** The database that took over last. */
   readonly primary: string;
-  /** The latest confirmed orders, oldest first. */
-  readonly saved: readonly { readonly id: number; readonly isLost: boolean }[];
+  /** Oldest first: the latest confirmed orders, and the next ones that are waiting. */
+  readonly orders: readonly { readonly id: number; readonly state: 'saved' | 'lost' | 'waiting' }[];
   readonly waitingCount: number;
   readonly lostCount: number;
-  readonly rejectedCount: number;
 }
 
 /** The time between two orders. */
@@ -49,7 +47,8 @@ const STATUSES: Readonly<Record<Verdict['state'], Status>> = {
 };
 /** More than a strip shows. Older orders that get lost are only counted. */
 const EXPLAINED_ORDERS = 20;
-const MASS_LOSS = 5;
+/** So that a queue doesn't push the confirmed orders off the stage. */
+const SHOWN_WAITING = 2;
 
 /** The numbers that one primary has confirmed, above `after`, and that no failover has lost. */
 type Span = { readonly epoch: number; readonly after: number; readonly length: number };
@@ -66,6 +65,11 @@ function cutSpan(span: Span, log: Version): Span {
 
 const countOrders = (spans: readonly Span[]) => sum(spans, ({ after, length }) => length - after);
 
+function getShownState({ state, confirmation }: TrackedOrder) {
+  if (state === 'lost') return state;
+  return confirmation ? 'saved' : 'waiting';
+}
+
 export function createTakeoverJudge(
   params: FailoverParams,
   report: (outcome: Outcome<TakeoverTag>) => void,
@@ -73,7 +77,6 @@ export function createTakeoverJudge(
   const logs: Record<string, Log> = { A: FIRST_LOG, B: FIRST_LOG, C: FIRST_LOG };
   const flights = new Map<string, Flight>();
   const crashed = new Set<string>();
-  let restartedAt = -1;
   let delivered: Flight | undefined;
   /** By primary: the “stored” that reported the longest log. Each “saved” notes the one that it rests on. */
   const longestStored: Record<string, Flight | undefined> = {};
@@ -91,7 +94,6 @@ export function createTakeoverJudge(
   let check: Check | undefined;
   let promotion: Check | undefined;
   let lostCount = 0;
-  let rejectedCount = 0;
 
   const getLog = (node: string) => logs[node] ?? FIRST_LOG;
   const listMissing = (log: Version) =>
@@ -104,9 +106,7 @@ export function createTakeoverJudge(
     const { state } = verdict;
     const status = STATUSES[state];
     const tags: TakeoverTag[] = [status];
-    if (state === 'lost' && crashed.size === 0 && restartedAt < startUs) tags.push('no-crash');
-    if (state === 'lost' && verdict.lostCount >= MASS_LOSS) tags.push('mass-loss');
-    if (state === 'rejected' && crashed.size === 0 && verdict.check?.result === 'waiting')
+    if (state === 'rejected' && verdict.check?.result === 'waiting' && !crashed.has(verdict.check.primary))
       tags.push('stalled');
     if (state === 'protected') tags.push('protected');
     order.state = state;
@@ -260,7 +260,6 @@ export function createTakeoverJudge(
       pending = [...pending, order];
       return;
     }
-    rejectedCount++;
     decide(order, { state: 'rejected', check }, invoked.at);
   }
 
@@ -271,17 +270,15 @@ export function createTakeoverJudge(
       else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
       else if (entry.type === 'persisted') onPersisted(entry);
       else if (entry.type === 'crashed') crashed.add(entry.node ?? '');
-      else if (entry.type === 'restarted') {
-        crashed.delete(entry.node ?? '');
-        restartedAt = entry.at;
-      }
+      else if (entry.type === 'restarted') crashed.delete(entry.node ?? '');
     },
     getFacts: () => ({
       primary: current.primary,
-      saved: confirmed.slice(-MAX_WAITING).map(({ id, state }) => ({ id, isLost: state === 'lost' })),
+      orders: [...confirmed.slice(-SHOWN_ORDERS), ...pending.slice(0, SHOWN_WAITING)]
+        .slice(-SHOWN_ORDERS)
+        .map((order) => ({ id: order.id, state: getShownState(order) })),
       waitingCount: pending.length,
       lostCount,
-      rejectedCount,
     }),
   };
 }

@@ -1,5 +1,6 @@
 import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
+import { getNodeDisk, getRoleNodes } from '#/engine/contracts/selectors';
 import type { KeptOutcome } from '#/engine/running/endless-run';
 import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
 import type { Change, Design } from '#/engine/running/session';
@@ -7,9 +8,8 @@ import { type Claim, checkClaims, traceMessages } from '#/engine/running/trace-o
 import type { Entry, RunHistory } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { getFailovers } from '../failovers';
-import { getCustomer } from '../labels';
 import type { Primary, Receipt } from '../types';
-import type { Log } from './roles';
+import { FIRST_LOG, type Log, type TakeoverDisk } from './roles';
 import { takeover } from './takeover';
 import type { TakeoverFacts } from './takeover-judge';
 
@@ -34,10 +34,11 @@ function play(...steps: (Change | number)[]) {
 const plays = [
   ...range(26).map((seed) => playRandomly(takeover, DESIGNS, seed)),
   // Random play seldom has several faults at once, or more lost orders than the judge explains.
-  play(cut('A-B'), cut('A-C'), 30, cut('shop-A'), 6),
-  play(cut('A-C'), 8, cut('shop-B'), crash('A'), 8, { type: 'heal', link: 'shop-B' }, 6, crash('B'), 6),
+  play(crash('B'), cut('A-C'), 30, crash('A'), 6),
+  play(cut('A-C'), 8, crash('B'), crash('A'), 8, { type: 'restart', node: 'B' }, 6, crash('C'), 6),
+  play(crash('A'), 1.375, { type: 'restart', node: 'A' }, 4),
   play(crash('C'), 4, crash('A'), crash('B'), 4, { type: 'restart', node: 'C' }, 6),
-  play(crash('A'), cut('shop-A'), 2.125, { type: 'restart', node: 'A' }, 4),
+  play(crash('A'), 2.125, { type: 'restart', node: 'A' }, 4),
   play(set('loss', 80), 6, crash('A'), 6, { type: 'restart', node: 'A' }, crash('B'), 6),
 ];
 const runs = plays.flatMap(({ session, runs: recorded }) =>
@@ -112,7 +113,8 @@ function readOutcome(run: ReturnType<typeof readRun>, outcome: KeptOutcome, row:
   const failovers = run.failovers.filter((failover) => failover.event <= event);
   const loss = failovers.find(({ ids }) => ids.includes(id));
   const outages = run.outages.filter(isPast);
-  const isAllUp = outages.filter(({ type }) => type === 'crashed').length * 2 === outages.length;
+  const isUp = (node: string | undefined) =>
+    outages.findLast((outage) => outage.node === node)?.type !== 'crashed';
 
   // A check ends when its primary answers, or with the shop's next timeout.
   const starts = list('probe').filter(({ sent }) => sent.to === 'A');
@@ -145,13 +147,10 @@ function readOutcome(run: ReturnType<typeof readRun>, outcome: KeptOutcome, row:
   const isCurrent = (check?.end.id ?? 0) > (receipts.at(-1)?.id ?? 0);
 
   const tags: string[] = [];
-  if (loss) {
-    tags.push('wrong');
-    if (isAllUp && outages.every(({ at }) => at < startUs)) tags.push('no-crash');
-    if (loss.ids.length >= 5) tags.push('mass-loss');
-  } else if (receipt) tags.push('right', ...(receipt.event < event ? ['protected'] : []));
+  if (loss) tags.push('wrong');
+  else if (receipt) tags.push('right', ...(receipt.event < event ? ['protected'] : []));
   else if (run.placed.has(id)) tags.push('unknown');
-  else tags.push('error', ...(isAllUp && isCurrent && isStalled ? ['stalled'] : []));
+  else tags.push('error', ...(isUp(own?.from) && isCurrent && isStalled ? ['stalled'] : []));
 
   const { entries } = outcome.explain();
   const has = (node: string, at = event) => run.readLog(node, at).includes(id);
@@ -182,7 +181,7 @@ function readOutcome(run: ReturnType<typeof readRun>, outcome: KeptOutcome, row:
       'DB said “saved” after DB had stored the order',
       (node, replica) => saved?.from === node && replica !== node && has(replica, saved.event),
     ),
-    claim('NAME waited ([\\d.]+ m?s)', (wait) => formatDuration((receipt?.at ?? 0) - startUs) === wait),
+    claim('Order #ID waited ([\\d.]+ m?s)', (wait) => formatDuration((receipt?.at ?? 0) - startUs) === wait),
     claim(
       'DB answered the shop’s check, but was waiting for a replica’s “stored”',
       (node) => own?.from === node && isStalled && entries.includes(own),
@@ -200,13 +199,13 @@ function readOutcome(run: ReturnType<typeof readRun>, outcome: KeptOutcome, row:
       'DB didn’t answer the shop’s check, so the shop chose DB',
       (old, node) => check?.primary === old && !own && (check.choice?.value as Primary)?.node === node,
     ),
-    claim('NAME hasn’t heard “saved”', () => !receipt),
+    claim('The shop hasn’t heard “saved” for order #ID', () => !receipt),
     claim(
-      'The shop rejected NAME’s order, because (\\d) orders were waiting',
+      'The shop rejected order #ID, because (\\d) orders were waiting',
       (n) => Number(n) === waitingCount,
     ),
     claim(
-      'Only DB answered, and it lacked NAME’s saved order',
+      'Only DB answered, and it lacked saved order #ID',
       (node) => check?.answered === node && receipt && !has(node),
     ),
     claim(
@@ -216,7 +215,7 @@ function readOutcome(run: ReturnType<typeof readRun>, outcome: KeptOutcome, row:
     ...['had not been sent', 'was still on its way', 'got lost', 'hit the cut link', 'found . down'].map(
       (fate) =>
         claim(
-          `DB took over without NAME’s saved order, whose copy to \\1 (${fate})`,
+          `DB took over without saved order #ID, whose copy to \\1 (${fate})`,
           (node, text) => loss?.node === node && describeCopy(node) === text,
         ),
     ),
@@ -227,14 +226,18 @@ function readOutcome(run: ReturnType<typeof readRun>, outcome: KeptOutcome, row:
     claim('This failover lost (\\d+) orders', (count) => loss?.ids.length === Number(count)),
   ];
   const lostIds = failovers.flatMap(({ ids }) => ids);
+  const savedIds = receipts.map(({ value }) => (value as Receipt).id);
+  const waitingIds = range(1, invoked.length + 1).filter(
+    (other) => run.placed.has(other) && !savedIds.includes(other),
+  );
   const facts: TakeoverFacts = {
     primary: failovers.at(-1)?.node ?? 'A',
-    saved: receipts
-      .slice(-5)
-      .map(({ value }) => ({ id: (value as Receipt).id, isLost: lostIds.includes((value as Receipt).id) })),
+    orders: [
+      ...savedIds.map((other) => ({ id: other, state: lostIds.includes(other) ? 'lost' : 'saved' }) as const),
+      ...waitingIds.slice(0, 2).map((other) => ({ id: other, state: 'waiting' }) as const),
+    ].slice(-4),
     waitingCount,
     lostCount: lostIds.length,
-    rejectedCount,
   };
   return { tags, claims, facts, confirmedAt: receipt?.at };
 }
@@ -254,14 +257,19 @@ describe('the judge of takeovers', () => {
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
     const seen = new Set<string>();
-    const known = new Set<string>(['no-crash', 'mass-loss', 'stalled', 'protected']);
+    const known = new Set<string>(['stalled', 'protected']);
     for (const run of runs) {
       const history = readRun(run);
       for (const outcome of run.outcomes.keys()) {
         const { tags, claims, facts, confirmedAt } = readOutcome(history, outcome, run.row);
         expect([outcome.status, outcome.listTags(), outcome.moment.facts]).toEqual([tags[0], tags, facts]);
         if (outcome.node) expect(outcome.endUs).toBe(confirmedAt ?? outcome.moment.view.at);
-        checkClaims(outcome.explain().text.replaceAll(getCustomer(toId(outcome)), 'NAME'), claims, seen);
+        checkClaims(outcome.explain().text.replaceAll(`#${toId(outcome)}`, '#ID'), claims, seen);
+        for (const database of getRoleNodes(outcome.moment.view, 'database')) {
+          const log = getNodeDisk<TakeoverDisk>(database).log ?? FIRST_LOG;
+          const listShown = (ids: readonly number[]) => facts.orders.filter(({ id }) => ids.includes(id));
+          expect(listShown(log.ids)).toEqual(listShown(history.getWhole(log)));
+        }
         for (const tag of tags) seen.add(tag);
         for (const [pattern] of claims) known.add(pattern.source);
       }
@@ -271,6 +279,6 @@ describe('the judge of takeovers', () => {
 });
 
 it('rejects no order at the longest copy delay, even if only C stores the copies', () => {
-  const { runs: recorded } = play(set('lag', 500), crash('B'), 20);
+  const { runs: recorded } = play(set('lag', 1000), crash('B'), 20);
   expect(recorded.flatMap(listFinalOutcomes).map(({ status }) => status)).not.toContain('error');
 });

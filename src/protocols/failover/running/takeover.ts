@@ -2,7 +2,7 @@
 
 import type { ProtocolModule } from '#/engine/contracts';
 import { createLossSlider, formatMs } from '#/engine/running/network-sliders';
-import type { Reading, RunningSystem } from '#/engine/running/running-system';
+import type { RunningSystem } from '#/engine/running/running-system';
 import { constantLatency, defineScenario, link } from '#/engine/scenario/builders';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { defineProtocol } from '#/engine/sim';
@@ -49,14 +49,8 @@ const scenario = defineScenario({
     ...DATABASE_LINKS.map(([a, b]) => link(a, b, LINK_RULES)),
   ],
   stop: { atUs: second },
-  playbackUsPerSecond: 400 * ms,
+  playbackUsPerSecond: 200 * ms,
   knobs: [],
-});
-
-const readCount = (value: number, tone: Reading['tone']): Reading => ({
-  value,
-  text: String(value),
-  tone: value > 0 ? tone : 'plain',
 });
 
 export const takeover: RunningSystem<TakeoverFacts, TakeoverTag> = {
@@ -72,24 +66,26 @@ export const takeover: RunningSystem<TakeoverFacts, TakeoverTag> = {
   getRequests: () => [{ node: 'shop', op: { f: 'order', value: null } }],
   actions: {},
   gauges: {
-    lost: { isTotal: true, read: ({ lostCount }) => readCount(lostCount, 'failed') },
-    rejected: { isTotal: true, read: ({ rejectedCount }) => readCount(rejectedCount, 'waiting') },
+    lost: {
+      isTotal: true,
+      read: ({ lostCount: value }) => ({ value, text: String(value), tone: value > 0 ? 'failed' : 'plain' }),
+    },
   },
   sliders: {
-    // At its maximum, fewer orders wait for C than the shop allows.
+    // At its maximum, fewer orders wait than the shop allows. By default, it exceeds a gap, so some copy is always unsent.
     lag: {
-      label: 'Copy delay (C: 2×)',
+      label: 'Copy delay',
       min: 0,
-      max: 500,
+      max: 1000,
       step: 100,
-      defaultValue: 400,
+      defaultValue: 500,
       isSetting: true,
       format: formatMs,
       getCommands: (lagMs) => [{ verb: 'set', param: 'lagUs', value: lagMs * ms }],
     },
     loss: { ...createLossSlider(DATABASE_LINKS), label: 'Replication loss' },
   },
-  crashable: { A: [32, 2], B: [-32, 14], C: [32, 14] },
-  cuttable: [['shop', 'A'], ['shop', 'B'], DATABASE_LINKS[0], DATABASE_LINKS[1]],
+  crashable: { A: [32, 6], B: [-28, 14], C: [30, 14] },
+  cuttable: [['A', 'C']],
   createJudge: (design, report) => createTakeoverJudge({ ...PARAMS, ...design }, report),
 };
