@@ -38,7 +38,7 @@ export default definePlayground({
   goals: [
     {
       id: 'slow-without-moving',
-      text: 'Make “Sequential” load slowly, without moving Nora away.',
+      text: 'Make “Sequential” take more than 1 s, without moving Nora away.',
       hint: 'The restaurant is doing well, and its menu grows. Add dishes.',
       conclusion: 'No message is slower, but each dish adds a round trip.',
       needs: [{ row: 'sequential', tag: 'long-chain' }],
