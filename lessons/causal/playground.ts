@@ -13,7 +13,7 @@ export default definePlayground({
     {
       id: 'causal',
       label: 'Causal',
-      rule: 'A phone holds a message back until it shows all that the author had seen.',
+      rule: 'A phone first shows the messages that the author had already seen.',
       params: { order: 'causal' },
     },
     {

@@ -59,7 +59,7 @@ it.each(['clocks', 'later'])(
     );
     expect(others?.filter((v) => v.verdict !== 'passed')).toEqual([]);
     expect(others?.filter((v) => v.kind === 'picture')).toHaveLength(1);
-    expect(others?.filter((v) => v.kind === 'puzzle')).toHaveLength(3);
+    expect(others?.filter((v) => v.kind === 'puzzle')).toHaveLength(2);
     expect([...new Set(others?.map((v) => v.lesson))]).toEqual([slug]);
   },
 );

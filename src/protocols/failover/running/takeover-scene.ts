@@ -32,6 +32,8 @@ function drawDatabase(
   const node = database.id;
   const { ids } = getNodeDisk<TakeoverDisk>(database).log ?? FIRST_LOG;
   const tone = node === primary ? 'stored' : undefined;
+  // A crashed database may still believe that it is the primary.
+  const otherRole = database.status === 'crashed' ? 'down' : 'replica';
   const y = DATABASE_ROW_Y + ROW_HEIGHT * row;
   return [
     ...(tone ? [{ type: 'body', node, tone } as const] : []),
@@ -40,7 +42,7 @@ function drawDatabase(
       type: 'text',
       node,
       at: run.at(node, 0, row === 0 ? -33 : 34),
-      text: tone ? 'primary' : 'replica',
+      text: tone ? 'primary' : otherRole,
       size: 14,
       isLight: !tone,
       tone,

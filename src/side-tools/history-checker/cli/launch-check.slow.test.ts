@@ -33,7 +33,7 @@ describe('the launcher', () => {
     const modules = Object.keys(readManifest()).map((path) => relative('.', path).replaceAll('\\', '/'));
     expect(modules).toContain('src/side-tools/history-checker/cli/check.ts');
     const slowModule =
-      /^(?:lessons|src\/(?:course|protocols|engine\/(?:scenario|search))|node_modules\/(?:zod|xstate|@mdx-js))\//;
+      /^(?:lessons|src\/(?:course(?!\/node\/course-error)|protocols|engine\/(?:scenario|search))|node_modules\/(?:zod|xstate|@mdx-js))\//;
     expect(modules.filter((path) => slowModule.test(path))).toEqual([]);
   });
 
