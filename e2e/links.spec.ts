@@ -20,6 +20,11 @@ function isLive({ pathname, hash }: URL): boolean {
     // Every scenario that the Lab can open has a page for embedding.
     return existsSync(new URL(`embed/${scenario}/index.html`, DIST));
   }
+  if (
+    pathname.endsWith('/playground/') &&
+    existsSync(new URL(`../lessons/${hash.slice(1)}/playground.ts`, DIST))
+  )
+    return true;
   return readFileSync(file, 'utf8').includes(` id="${decodeURIComponent(hash.slice(1))}"`);
 }
 
@@ -40,6 +45,13 @@ test('every internal link leads to a page, and to an element or scenario of it',
 });
 
 test('detects a missing page, element and scenario', { tag: '@slow' }, () => {
-  const links = ['missing/', '../', 'glossary/#missing', 'lab/#scenario=missing', 'lab/#s=v2.x'];
+  const links = [
+    'missing/',
+    '../',
+    'glossary/#missing',
+    'lab/#scenario=missing',
+    'lab/#s=v2.x',
+    'playground/#paxos',
+  ];
   expect(links.filter((link) => isLive(new URL(link, DIST)))).toEqual([]);
 });
