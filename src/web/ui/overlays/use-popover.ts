@@ -1,28 +1,33 @@
 /** Tracks a popover's open state, and keeps it beside its anchor until that is scrolled out of sight. */
-import { computePosition, flip, offset, shift } from '@floating-ui/dom';
 import { type RefObject, useEffect, useEffectEvent, useId, useRef, useState } from 'react';
 
 const GAP_PX = 6;
 const MARGIN_PX = 8;
 
-/** Places an open panel below its anchor, or above if it doesn't fit, and within the viewport. */
-async function placePanel(panel: HTMLElement, anchor: Element, align: 'start' | 'end'): Promise<void> {
-  const { x, y } = await computePosition(anchor, panel, {
-    strategy: 'fixed',
-    placement: `bottom-${align}`,
-    middleware: [
-      offset(GAP_PX),
-      flip({
-        padding: MARGIN_PX,
-        crossAxis: false,
-        flipAlignment: false,
-        fallbackStrategy: 'initialPlacement',
-      }),
-      shift({ padding: MARGIN_PX, crossAxis: true }),
-    ],
-  });
-  // Through the CSSOM, because the CSP forbids style attributes.
-  Object.assign(panel.style, { left: `${x}px`, top: `${y}px` });
+/** A panel inherits the CSS zoom of its ancestors, which also scales its offsets. */
+const getZoom = (panel: HTMLElement): number => panel.currentCSSZoom ?? 1;
+
+/** Positions `panel` below `anchor`, or above if it doesn't fit. The panel must be open to have a size. */
+function positionAtAnchor(panel: HTMLElement, anchor: Element, align: 'start' | 'end'): void {
+  const rect = anchor.getBoundingClientRect();
+  const { width, height } = panel.getBoundingClientRect();
+  const below = rect.bottom + GAP_PX;
+  const above = rect.top - GAP_PX - height;
+  const top = below + height > innerHeight - MARGIN_PX && above >= MARGIN_PX ? above : below;
+  const left = align === 'start' ? rect.left : rect.right - width;
+  setPosition(panel, left, top);
+}
+
+/** Clamps to the viewport. Uses the CSSOM, because the CSP forbids style attributes. */
+function setPosition(panel: HTMLElement, left: number, top: number): void {
+  const clamp = (position: number, size: number, viewportSize: number) =>
+    Math.max(MARGIN_PX, Math.min(position, viewportSize - MARGIN_PX - size));
+  // The polyfill has no top layer, so the offsets may count from an ancestor, such as a query container.
+  panel.style.setProperty('left', '0');
+  panel.style.setProperty('top', '0');
+  const { x, y, width, height } = panel.getBoundingClientRect();
+  panel.style.setProperty('left', `${(clamp(left, width, innerWidth) - x) / getZoom(panel)}px`);
+  panel.style.setProperty('top', `${(clamp(top, height, innerHeight) - y) / getZoom(panel)}px`);
 }
 
 function isInViewport(element: Element): boolean {
@@ -70,7 +75,7 @@ export function usePopover({ align, onOpen }: PopoverOptions): PopoverControls {
     const element = panel.current;
     const anchorElement = anchor.current ?? trigger.current;
     if (!open || !element || !anchorElement) return;
-    const reposition = () => void placePanel(element, anchorElement, align);
+    const reposition = () => positionAtAnchor(element, anchorElement, align);
     reposition();
     element.dataset.placed = '';
     // An anchor that has just got the focus may still be scrolling into sight.
