@@ -98,7 +98,7 @@ test('steps move the playhead, and Events and State follow it, but the verdict d
   const eventCount = await events.count();
   await playhead(lab).press('Home');
   await expect.poll(() => events.count()).toBeLessThan(eventCount);
-  await expect(getByPart(lab, 'headline')).toHaveText('Not broken');
+  await expect(getByPart(lab, 'headline')).toHaveText('Degraded');
   await expect(resultLine(lab)).toHaveText(result);
 
   const step = async (name: string) => {
@@ -167,11 +167,11 @@ test('on a phone, the result moves no stage, and the description and all promise
   await expect(lab.getByRole('group', { name: 'About this system' })).toContainText('shop');
 });
 
-test('a setting is disabled until the switch that it needs is on', async ({ page }) => {
+test('a setting is hidden until the switch that it needs is on', async ({ page }) => {
   const lab = await openLabScenario(page, 'circuit-breaker');
   await openTab(lab, 'Settings');
   const threshold = lab.getByRole('slider', { name: 'Failures to open' });
-  await expect(threshold).toBeDisabled();
+  await expect(threshold).toBeHidden();
   await lab.getByRole('switch', { name: 'Circuit breaker' }).click();
   await expect(threshold).toBeEnabled();
 });
