@@ -62,6 +62,8 @@ test.describe('on a phone', () => {
   for (const slug of slugs)
     test(`the playground of ${slug} follows a finger, and fits its box`, async ({ page }) => {
       const panel = await open(page, `learn/${slug}/#sandbox`);
+      // Or else the drag could meet a goal, whose explanation hides the slider.
+      await button(panel, 'Pause').click();
       const slider = panel.getByRole('slider').first();
       const before = await slider.inputValue();
       await touch(slider, 0.15, { x: 90, y: 0 });

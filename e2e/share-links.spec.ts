@@ -167,7 +167,7 @@ test.describe('a corrupt or malicious link', () => {
       await waitForPage(page);
       await expect(page.getByText('That run cannot be shown')).toBeVisible();
       await expect(page.getByRole('main').getByRole('link', { name: 'Lab', exact: true })).toBeVisible();
-      await expect(page).toHaveTitle(/^Playground/);
+      await expect(page).toHaveTitle(/^Lab/);
       expect(await readStorage()).toBe(before);
     });
   }
