@@ -1,4 +1,4 @@
-// "Safe, or broken?". The slow tests in src/course/dares play every dare's attacks.
+// "Safe, or broken?". The slow tests in src/course/cards/dares play every dare's attacks.
 import { button, getByPart, waitForPage, watchClipboard } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { startIsolatedSite } from './support/isolated-site';

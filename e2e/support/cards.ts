@@ -1,5 +1,5 @@
 import type { Locator } from '@playwright/test';
-import { COMMIT } from '../../src/course/briefs/arrangement';
+import { COMMIT } from '../../src/course/cards/briefs/arrangement';
 import type { Brief } from '../../src/course/schema/puzzle';
 import { button, getByPart } from './actions';
 import { expect, type Page } from './fixtures';

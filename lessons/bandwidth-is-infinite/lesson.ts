@@ -14,8 +14,9 @@ export const claims = [
 
 export const quiz = [
   ask.predict('zoom', 'A burst of large pictures', variants.earlyZoom, {
-    question:
-      'The link carries 200 kB/s. The camera sends a 100 kB picture each second, but 300 kB from 20 s to 30 s. None is dropped. How late does the picture taken at 80 s arrive?',
+    situation:
+      'The link carries 200 kB/s. The camera sends a 100 kB picture each second, but 300 kB from 20 s to 30 s. None is dropped.',
+    question: 'How late does the picture taken at 80 s arrive?',
     section: 'A buffer absorbs a burst, but not an overload',
     hints: ['How much data is waiting when the burst ends? How much spare bandwidth is there to clear it?'],
     reason: 'A queue shrinks only while the link can carry more than it gets.',
@@ -39,8 +40,9 @@ export const quiz = [
     twin: {
       difference: 'the burst lasts from 10 s to 40 s',
       variant: variants.longZoom,
-      question:
-        'The link carries 200 kB/s. The camera sends a 100 kB picture each second, but 300 kB from 10 s to 40 s. None is dropped. How late does the picture taken at 80 s arrive?',
+      situation:
+        'The link carries 200 kB/s. The camera sends a 100 kB picture each second, but 300 kB from 10 s to 40 s. None is dropped.',
+      question: 'How late does the picture taken at 80 s arrive?',
       isScale: true,
       options: [
         option('caught-up', 'About 1 s', numbers({ late: { atMost: 2 } })),
@@ -54,8 +56,9 @@ export const quiz = [
     },
   }),
   ask.transfer('live-map', 'A map that shows old positions', {
-    question:
-      'A van sends its position to a live map. Only the newest position matters. The van’s link will stay this slow. Which change keeps the map up to date?',
+    situation:
+      'A van sends its position to a live map. Only the newest position matters. The van’s link will stay this slow.',
+    question: 'Which change keeps the map up to date?',
     exhibit: exhibit.log('uploader.log', [
       '09:00 new=10/s sent=8/s queued=0',
       '09:01 new=10/s sent=8/s queued=120',
@@ -82,8 +85,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('slower-link', 'A cheaper link', variants.withBandwidth, {
-    question:
-      'The camera sends a 200 kB picture each second, and none is dropped. The pizza is done at 80 s, and burns unless Sam sees the picture of that moment by 90 s. What is the highest bandwidth at which the pizza burns?',
+    situation:
+      'The camera sends a 200 kB picture each second, and none is dropped. The pizza is done at 80 s, and burns unless Sam sees the picture of that moment by 90 s.',
+    question: 'What is the highest bandwidth at which the pizza burns?',
     section: 'An overloaded link falls further and further behind',
     hints: ['How much data must cross the link before Sam sees the picture taken at 80 s?'],
     reason:
@@ -109,8 +113,8 @@ export const quiz = [
     },
   }),
   ask.transfer('audit-buffer', 'A bigger buffer for audit logs', {
-    question:
-      'A colleague asks you to review this proposal. The rates stay the same day and night. What will happen?',
+    situation: 'A colleague asks you to review this proposal. The rates stay the same day and night.',
+    question: 'What will happen?',
     exhibit: exhibit.proposal('Proposal: stop losing audit records', [
       'Our servers write 12 MB of audit records per second. The link to the archive carries 10 MB per second. The buffer of 1 GB is full, and we drop records.',
       'We will replace it with an empty buffer of 100 GB. Then every record will reach the archive.',

@@ -15,8 +15,9 @@ export const claims = [
 
 export const quiz = [
   ask.predict('mild-slowdown', 'Reviews that are a little slow', variants.withSlowdown(4), {
-    question:
-      'Six shared workers get 30 orders and 30 review requests per second. Each takes 50 ms, and up to 20 can queue. Soon, reviews will slow down to 200 ms. How many orders fail?',
+    situation:
+      'Six shared workers get 30 orders and 30 review requests per second. Each takes 50 ms, and up to 20 can queue. Soon, reviews will slow down to 200 ms.',
+    question: 'How many orders fail?',
     section: 'A wall limits what slow work can take',
     hints: ['Busy workers = requests per second × seconds per request. Add up orders and reviews.'],
     reason: 'Orders start to fail when all features together need more workers than the shared pool has.',
@@ -42,8 +43,9 @@ export const quiz = [
       difference: 'the shop has 12 workers, and a review takes 500 ms',
       variant: variants.largerPoolSlowerReviews,
       changes: ['workers', 'slower'],
-      question:
-        'Twelve shared workers get 30 orders and 30 review requests per second. Each takes 50 ms, and up to 20 can queue. Soon, reviews will slow down to 500 ms. How many orders fail from then on?',
+      situation:
+        'Twelve shared workers get 30 orders and 30 review requests per second. Each takes 50 ms, and up to 20 can queue. Soon, reviews will slow down to 500 ms.',
+      question: 'How many orders fail from then on?',
       isScale: true,
       options: [
         option('none-fails', 'Not a single one', numbers({ 'failed orders': 0 })),
@@ -57,8 +59,9 @@ export const quiz = [
     },
   }),
   ask.transfer('shared-connections', 'A bulkhead with a leak', {
-    question:
-      'A request holds one database connection while it runs. When exports get slow, checkout hangs too, although the database has spare capacity. Which change protects checkout, no matter how slow exports get?',
+    situation:
+      'A request holds one database connection while it runs. When exports get slow, checkout hangs too, although the database has spare capacity.',
+    question: 'Which change protects checkout, no matter how slow exports get?',
     exhibit: exhibit.config('server.yaml', [
       'worker_pools:',
       '  checkout: 20',
@@ -87,8 +90,9 @@ export const quiz = [
   }),
   ask.transfer('pool-size', 'How many workers will wait?', {
     replaces: ['counter', 'hung-counter'],
-    question:
-      'This server has 100 shared workers. A worker waits for the whole of each call. The tax service slows down to 2 s per call, and traffic stays the same. How many workers do tax calls then keep busy, on average?',
+    situation:
+      'This server has 100 shared workers. A worker waits for the whole of each call. The tax service slows down to 2 s per call, and traffic stays the same.',
+    question: 'How many workers do tax calls then keep busy, on average?',
     exhibit: exhibit.log('Outgoing calls on a normal day', [
       'service  calls/s  time per call',
       'search       200          20 ms',
@@ -110,8 +114,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('move-the-wall', 'Giving reviews more workers', variants.withReviewWorkers, {
-    question:
-      'A shop has 14 workers, in separate pools for orders and reviews. It gets 30 of each per second. An order takes 120 ms, and today a review takes 2.4 s, so Sam moves workers to the reviews. What is the smallest number of review workers at which orders fail?',
+    situation:
+      'A shop has 14 workers, in separate pools for orders and reviews. It gets 30 of each per second. An order takes 120 ms, and today a review takes 2.4 s, so Sam moves workers to the reviews.',
+    question: 'What is the smallest number of review workers at which orders fail?',
     chart,
     section: 'A pool’s size follows from its load',
     hints: ['How many workers do the orders keep busy? Do slow reviews change that?'],

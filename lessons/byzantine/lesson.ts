@@ -18,8 +18,9 @@ const expectOnlyPayer = (node: string) => [
 export const quiz = [
   ask.predict('two-liars', 'Four servers and two liars', variants.twoLiars, {
     replaces: ['shared-key'],
-    question:
-      'Two of four servers lie. Server A says “pay” to B and C, but “don’t” to D. C passes on “pay” to D, but “don’t” to B. Which of the honest servers, B and D, will pay?',
+    situation:
+      'Two of four servers lie. Server A says “pay” to B and C, but “don’t” to D. C passes on “pay” to D, but “don’t” to B.',
+    question: 'Which of the honest servers, B and D, will pay?',
     pauseBefore: { type: 'delivered', kind: 'order' },
     section: 'Change the system',
     hints: ['List the three versions of each honest server. An honest server passes on what A told it.'],
@@ -48,8 +49,9 @@ export const quiz = [
       difference: 'A and B are the liars, and A tells only D to pay',
       variant: variants.twoLiarsSayPay,
       changes: ['c-lies', 'workload', 'script'],
-      question:
-        'Two of four servers lie. Server A says “don’t” to B and C, but “pay” to D. B passes on “pay” to C, but “don’t” to D. Which of the honest servers, C and D, will pay?',
+      situation:
+        'Two of four servers lie. Server A says “don’t” to B and C, but “pay” to D. B passes on “pay” to C, but “don’t” to D.',
+      question: 'Which of the honest servers, C and D, will pay?',
       options: [
         option('both', 'Both', expectPaying(2)),
         option('only-c', 'C, but not D', expectOnlyPayer('C')),
@@ -86,8 +88,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('late-witness', 'One liar and one slow link', variants.withDelayBetweenBAndD, {
-    question:
-      'Of four servers, A tells B and D “pay”, but tells C “don’t”. B and D get their orders at 15 ms, and pass them on immediately. A report that is missing at 60 ms counts as “don’t”. What is the smallest delay between B and D at which the honest servers disagree?',
+    situation:
+      'Of four servers, A tells B and D “pay”, but tells C “don’t”. B and D get their orders at 15 ms, and pass them on immediately. A report that is missing at 60 ms counts as “don’t”.',
+    question: 'What is the smallest delay between B and D at which the honest servers disagree?',
     section: 'A late server counts as a second liar',
     hints: ['Server B has “pay” from A, and “don’t” via C. Which message decides, and when is it sent?'],
     reason:
@@ -137,8 +140,8 @@ export const quiz = [
     ],
   }),
   ask.transfer('nine-companies', 'A ledger for nine companies', {
-    question:
-      'A cheating server may tell different servers different things, and messages aren’t signed. With the best possible protocol, how many cheating companies can this ledger survive?',
+    situation: 'A cheating server may tell different servers different things, and messages aren’t signed.',
+    question: 'With the best possible protocol, how many cheating companies can this ledger survive?',
     exhibit: exhibit.proposal('Proposal: a shared ledger', [
       'Nine companies each run one server. The servers compare what they have heard, and vote on every payment.',
     ]),

@@ -15,8 +15,9 @@ export const claims = [
 
 export const quiz = [
   ask.predict('crowd-without-cache', 'A crowd while the cache is down', variants.cacheDown, {
-    question:
-      'The cache, which uses leases, is down, so reads fall back to the database, which runs 8 queries at once and rejects more. 20 visitors arrive together, with no coalescing. How many get an error?',
+    situation:
+      'The cache, which uses leases, is down, so reads fall back to the database, which runs 8 queries at once and rejects more. 20 visitors arrive together, with no coalescing.',
+    question: 'How many get an error?',
     pauseBefore: { type: 'invoked', op: 'crowd-reads' },
     section: 'While an entry is missing, every reader queries',
     isScale: true,
@@ -39,8 +40,9 @@ export const quiz = [
     twin: {
       difference: '16 visitors arrive, and you count those who get a price',
       variant: variants.cacheDownMediumCrowd,
-      question:
-        'The cache, which uses leases, is down, so reads fall back to the database, which runs 8 queries at once and rejects more. 16 visitors arrive together, with no coalescing. How many get a price?',
+      situation:
+        'The cache, which uses leases, is down, so reads fall back to the database, which runs 8 queries at once and rejects more. 16 visitors arrive together, with no coalescing.',
+      question: 'How many get a price?',
       isScale: true,
       options: [
         option('nobody', 'None', numbers({ answeredReads: 0 })),
@@ -54,8 +56,9 @@ export const quiz = [
     },
   }),
   ask.breakingPoint('long-pause', 'A reader that pauses', variants.withPause, {
-    question:
-      'The web server has read $10, and pauses at 500 ms, just before it sends “set $10” to the cache. The admin server’s $12 is saved at 700 ms, and it sends its delete at 750 ms. Each message takes 50 ms. What is the shortest pause that leaves $10 in the cache?',
+    situation:
+      'The web server has read $10, and pauses at 500 ms, just before it sends “set $10” to the cache. The admin server’s $12 is saved at 700 ms, and it sends its delete at 750 ms. Each message takes 50 ms.',
+    question: 'What is the shortest pause that leaves $10 in the cache?',
     section: 'A delete can’t remove a value that is still on its way',
     hints: ['Which message must reach the cache last, for $10 to stay?'],
     reason:
@@ -81,8 +84,9 @@ export const quiz = [
     },
   }),
   ask.transfer('delete-in-transaction', 'Reviewing an invalidation', {
-    question:
-      'Readers use cache-aside: on a miss, they query the database and cache the result. After this code runs, the cache often keeps the old name. Which change removes most of these cases?',
+    situation:
+      'Readers use cache-aside: on a miss, they query the database and cache the result. After this code runs, the cache often keeps the old name.',
+    question: 'Which change removes most of these cases?',
     exhibit: exhibit.code('rename.ts', [
       'await db.transaction(async (tx) => {',
       '  await tx.users.rename(id, name);',
@@ -110,8 +114,9 @@ export const quiz = [
     ],
   }),
   ask.transfer('many-servers', 'Coalescing on forty servers', {
-    question:
-      'Forty servers share one cache, and each coalesces its own requests: readers of the same key share a running query. Together the servers read a key 4,000 times per second, evenly spread. The key expires, and a refill takes 500 ms. About how many queries reach the database?',
+    situation:
+      'Forty servers share one cache, and each coalesces its own requests: readers of the same key share a running query. Together the servers read a key 4,000 times per second, evenly spread. The key expires, and a refill takes 500 ms.',
+    question: 'About how many queries reach the database?',
     exhibit: exhibit.code('front-page.ts', [
       'const load = coalesce(queryAndSet);',
       '',

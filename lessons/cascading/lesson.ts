@@ -47,8 +47,9 @@ const expectDatabaseRequests = (expected: number) => [
 
 export const quiz = [
   ask.predict('tries-per-layer', 'Retries in every service', variants.userTriesTwice, {
-    question:
-      'All of the database’s answers get lost. Web, Orders and Stock each try 3 times for every request that they get. A user tries one call twice. How many requests reach the database?',
+    situation:
+      'All of the database’s answers get lost. Web, Orders and Stock each try 3 times for every request that they get. A user tries one call twice.',
+    question: 'How many requests reach the database?',
     section: 'How many requests can one call cause?',
     hints: ['Orders calls Stock a second time. What does Stock do with that request?'],
     reason: 'Tries multiply at every layer, and all of them can reach the last service.',
@@ -79,8 +80,9 @@ export const quiz = [
       difference: 'each service tries twice, and the user 3 times',
       variant: variants.withSingleCall({ 'user-retries': 2, retries: 1 }),
       changes: ['retries', 'user-retries'],
-      question:
-        'All of the database’s answers get lost. Web, Orders and Stock each try twice for every request that they get. A user tries one call 3 times. How many requests reach the database?',
+      situation:
+        'All of the database’s answers get lost. Web, Orders and Stock each try twice for every request that they get. A user tries one call 3 times.',
+      question: 'How many requests reach the database?',
       isScale: true,
       options: [6, 8, 24, 48].map((count) =>
         option(`requests-${count}`, String(count), expectDatabaseRequests(count)),
@@ -115,8 +117,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('safe-load', 'How much load is safe?', variants.withRetryingUsers, {
-    question:
-      'A database can handle 20 requests per second. Only the users retry: after an error, or 0.5 s without an answer, they try again, up to twice. A short slowdown fills the database’s queue with 1 s of work. What is the smallest load at which the shop stays down afterwards?',
+    situation:
+      'A database can handle 20 requests per second. Only the users retry: after an error, or 0.5 s without an answer, they try again, up to twice. A short slowdown fills the database’s queue with 1 s of work.',
+    question: 'What is the smallest load at which the shop stays down afterwards?',
     scene: 'light-chain',
     chart: { ...chart, max: 25 },
     section: 'To end the storm, take load away',
@@ -144,8 +147,9 @@ export const quiz = [
     },
   }),
   ask.transfer('stuck-overload', 'Ending an overload', {
-    question:
-      'The database is back to its normal capacity of 1,000 queries per second, but the site is still down. Callers time out after 1 s and retry three times. Which action ends the outage?',
+    situation:
+      'The database is back to its normal capacity of 1,000 queries per second, but the site is still down. Callers time out after 1 s and retry three times.',
+    question: 'Which action ends the outage?',
     exhibit: exhibit.log('Database metrics, per second', [
       'time   calls  queries  in time',
       '14:00    700      700      700',
@@ -175,8 +179,9 @@ export const quiz = [
     ],
   }),
   ask.transfer('layered-retries', 'Adding up retry settings', {
-    question:
-      'A request passes through these three layers to a database. Each layer retries every failure, and waits long enough for the layer below. The database fails every query. How many queries does one request cause?',
+    situation:
+      'A request passes through these three layers to a database. Each layer retries every failure, and waits long enough for the layer below. The database fails every query.',
+    question: 'How many queries does one request cause?',
     exhibit: exhibit.config('retries.yaml', [
       '# retries come after the first attempt',
       'mobile_app:',
@@ -229,8 +234,8 @@ export const quiz = [
 ];
 
 export const finalQuestion = ask.transfer('budget-per-layer', 'Choosing where to retry', {
-  question:
-    'Users cause 1,000 requests per second, and the database can handle 1,500. Which retry rule keeps the load within its capacity, even while every query fails?',
+  situation: 'Users cause 1,000 requests per second, and the database can handle 1,500.',
+  question: 'Which retry rule keeps the load within its capacity, even while every query fails?',
   exhibit: exhibit.proposal('Design note: retries', [
     'Each request passes through three layers: the gateway, the API and the database client. Without retries, it causes one query.',
     'A budget of 20 % lets a layer send 20 retries for every 100 requests that it gets.',

@@ -20,8 +20,9 @@ export const quiz = [
     withBobsPosts({ [GREETING]: 2000, [LUNCH]: 3000 }),
     {
       replaces: ['unrelated-greeting'],
-      question:
-        'The phones keep causal order. Bob writes “Hi, all.”, then sees Ann’s question, then writes “Lunch?”. Both reach Cem before the question. Which does Cem’s screen show above the question?',
+      situation:
+        'The phones keep causal order. Bob writes “Hi, all.”, then sees Ann’s question, then writes “Lunch?”. Both reach Cem before the question.',
+      question: 'Which does Cem’s screen show above the question?',
       pauseBefore: { type: 'invoked', node: 'Bob' },
       section: 'What counts as a cause?',
       hints: ['What was on Bob’s screen when he wrote each message?'],
@@ -48,8 +49,9 @@ export const quiz = [
       twin: {
         difference: 'Bob writes about the table first, and greets later',
         variant: withBobsPosts({ [WARNING]: 2000, [GREETING]: 3000 }),
-        question:
-          'The phones keep causal order. Bob writes “We use it.”, then sees Ann’s question, then writes “Hi, all.” Both reach Cem before the question. Which does Cem’s screen show above the question?',
+        situation:
+          'The phones keep causal order. Bob writes “We use it.”, then sees Ann’s question, then writes “Hi, all.” Both reach Cem before the question.',
+        question: 'Which does Cem’s screen show above the question?',
         options: [
           option('both', 'Both of Bob’s messages', [expectShown(WARNING), expectShown(GREETING)]),
           option('greeting', 'Only “Hi, all.”', [expectHeld(WARNING), expectShown(GREETING)]),
@@ -63,8 +65,9 @@ export const quiz = [
     },
   ),
   ask.breakingPoint('ordered-links', 'Connections that keep their order', variants.withSlowQuestion, {
-    question:
-      'In a chat, Ann asks a question. It reaches Bob after 1 s. He types “Yes.” for 1.4 s, which reaches Cem 1 s later. If Cem still lacks the question 1 s after that, he misreads “Yes.” and deletes a table. What is the smallest Ann-to-Cem delay at which that happens?',
+    situation:
+      'In a chat, Ann asks a question. It reaches Bob after 1 s. He types “Yes.” for 1.4 s, which reaches Cem 1 s later. If Cem still lacks the question 1 s after that, he misreads “Yes.” and deletes a table.',
+    question: 'What is the smallest Ann-to-Cem delay at which that happens?',
     section: 'An answer can overtake its question',
     hints: ['Two paths lead from Ann’s question to Cem’s decision. How long is the path through Bob?'],
     reason:
@@ -113,8 +116,9 @@ export const quiz = [
     ],
   }),
   ask.transfer('two-topics', 'A refund before its payment', {
-    question:
-      'Services send messages through two channels, A and B. Each channel keeps its own messages in order, but can be delayed for any time. Which change makes sure that Ledger applies a payment before its refund?',
+    situation:
+      'Services send messages through two channels, A and B. Each channel keeps its own messages in order, but can be delayed for any time.',
+    question: 'Which change makes sure that Ledger applies a payment before its refund?',
     exhibit: exhibit.log('Merged log, in real order', [
       'Billing  sends "paid 7" on A',
       'Support  reads "paid 7"',

@@ -13,8 +13,9 @@ export const claims = [
 
 export const quiz = [
   ask.predict('wrong-clock-at-t', 'Three wrong clocks', variants.fastTimestampClock, {
-    question:
-      'Both servers get their timestamps from T, and use no commit wait. T’s clock is 200 ms fast, A’s 25 ms fast, and B’s 25 ms slow. Billing cancels at B after the order is done. What happens?',
+    situation:
+      'Both servers get their timestamps from T, and use no commit wait. T’s clock is 200 ms fast, A’s 25 ms fast, and B’s 25 ms slow. Billing cancels at B after the order is done.',
+    question: 'What happens?',
     pauseBefore: { type: 'delivered', kind: 'write' },
     section: 'Or get all timestamps from one server',
     hints: ['Which clock stamps the order, and which stamps the cancellation?'],
@@ -34,8 +35,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('race-with-the-bank', 'Hybrid clocks without a wait', variants.withUpdateDelay, {
-    question:
-      'Clocks are hybrid, with no commit wait. Server A’s clock is 18 ms fast, and B’s 18 ms slow. Server A stamps “ordered”, and sends B an update. Through the bank, “cancelled” reaches B 13 ms after that stamp. What is the smallest delay of the update at which “cancelled” loses?',
+    situation:
+      'Clocks are hybrid, with no commit wait. Server A’s clock is 18 ms fast, and B’s 18 ms slow. Server A stamps “ordered”, and sends B an update. Through the bank, “cancelled” reaches B 13 ms after that stamp.',
+    question: 'What is the smallest delay of the update at which “cancelled” loses?',
     section: 'A cause outside your system carries no timestamp',
     hints: ['Two paths lead from A to B. Which of them carries the order’s timestamp?'],
     reason:
@@ -60,8 +62,9 @@ export const quiz = [
     },
   }),
   ask.predict('worse-than-promised', 'Clocks that are worse than promised', variants.commitWaitLargeError, {
-    question:
-      'Commit wait is 14 ms, but today A’s clock is 13 ms fast, and B’s is 13 ms slow. B stamps “cancelled” 21 ms after A stamps “ordered”. The later timestamp wins. What happens?',
+    situation:
+      'Commit wait is 14 ms, but today A’s clock is 13 ms fast, and B’s is 13 ms slow. B stamps “cancelled” 21 ms after A stamps “ordered”. The later timestamp wins.',
+    question: 'What happens?',
     pauseBefore: { type: 'persisted' },
     section: 'The error bound must always be true',
     hints: [
@@ -94,8 +97,9 @@ export const quiz = [
       difference: 'the wait is 30 ms, and each clock is off by 25 ms',
       variant: variants.longerWaitLargerError,
       changes: ['wait', 'error'],
-      question:
-        'Commit wait is 30 ms. Server A’s clock is 25 ms fast, and B’s is 25 ms slow. Billing’s “cancelled” reaches B 37 ms after A has stamped “ordered”. The later timestamp wins. What does Billing hear?',
+      situation:
+        'Commit wait is 30 ms. Server A’s clock is 25 ms fast, and B’s is 25 ms slow. Billing’s “cancelled” reaches B 37 ms after A has stamped “ordered”. The later timestamp wins.',
+      question: 'What does Billing hear?',
       options: [
         option('right', '“Done”, and its write wins', bothCancelled),
         option('error', 'An error about the timestamp', [
@@ -112,8 +116,8 @@ export const quiz = [
     },
   }),
   ask.transfer('timestamp-batches', 'Fetching timestamps in batches', {
-    question:
-      'Today, every write asks one timestamp server, and the write with the highest timestamp wins. What does this proposal risk?',
+    situation: 'Today, every write asks one timestamp server, and the write with the highest timestamp wins.',
+    question: 'What does this proposal risk?',
     exhibit: exhibit.proposal('Proposal: fewer round trips', [
       'Each database node fetches 1,000 timestamps at a time, and uses them in order for its next writes. The timestamp server never gives out the same number twice.',
       'Any node can still accept a write to any key.',
@@ -138,8 +142,9 @@ export const quiz = [
     ],
   }),
   ask.transfer('commit-wait-setting', 'Choosing a commit wait', {
-    question:
-      'Each server stamps a write with its own clock, and waits before it says “done”. Any write that starts after that, however soon, must get a later timestamp. What is the shortest wait that guarantees it?',
+    situation:
+      'Each server stamps a write with its own clock, and waits before it says “done”. Any write that starts after that, however soon, must get a later timestamp.',
+    question: 'What is the shortest wait that guarantees it?',
     exhibit: exhibit.config('cluster.yaml', [
       'clock:',
       '  # from true time, fast or slow',

@@ -23,8 +23,9 @@ export const claims = [
 
 export const quiz = [
   ask.predict('bet', 'A breaker on a bad link', variants.flaky, {
-    question:
-      'Payments works, but 40 % of requests get lost, so about 60 % of customers can pay. You add a breaker that opens for 1 s if 5 of the last 10 calls fail. How many can pay now?',
+    situation:
+      'Payments works, but 40 % of requests get lost, so about 60 % of customers can pay. You add a breaker that opens for 1 s if 5 of the last 10 calls fail.',
+    question: 'How many can pay now?',
     section: 'A breaker bets that the next call will fail too',
     hints: ['On average, too few calls fail to open the breaker. Is every group of 10 calls average?'],
     reason:
@@ -51,8 +52,9 @@ export const quiz = [
       difference: 'fewer requests get lost, and the breaker opens sooner',
       variant: variants.flakyStrict,
       changes: ['lost', 'failures'],
-      question:
-        'Payments works, but 2 in 10 requests get lost. You add a breaker that opens for 1 s if 3 of the last 10 calls fail. How many customers can pay now?',
+      situation:
+        'Payments works, but 2 in 10 requests get lost. You add a breaker that opens for 1 s if 3 of the last 10 calls fail.',
+      question: 'How many customers can pay now?',
       isScale: true,
       options: [
         option('tenth', '9 in 10, or more', numbers({ share: { atLeast: 90 } })),
@@ -98,8 +100,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('short-outage', 'A breaker and a short outage', variants.withShortOutage, {
-    question:
-      'A shop calls Payments 10 times per second, with a timeout of 1 s. If 5 of the last 10 calls fail, its breaker opens for 60 s. Payments crashes, and restarts. Calls during that outage get no reply. What is the shortest outage that stops all sales for a minute?',
+    situation:
+      'A shop calls Payments 10 times per second, with a timeout of 1 s. If 5 of the last 10 calls fail, its breaker opens for 60 s. Payments crashes, and restarts. Calls during that outage get no reply.',
+    question: 'What is the shortest outage that stops all sales for a minute?',
     chart,
     section: 'A circuit breaker remembers the failures',
     hints: ['How many calls are lost in the outage? Does the restart save them?'],
@@ -125,8 +128,9 @@ export const quiz = [
     },
   }),
   ask.transfer('breaker-scope', 'One breaker for three regions', {
-    question:
-      'Calls are spread evenly over three independent regional endpoints. One endpoint fails completely, and the other two are healthy. Which change stops the calls to the dead endpoint, and keeps the other calls working?',
+    situation:
+      'Calls are spread evenly over three independent regional endpoints. One endpoint fails completely, and the other two are healthy.',
+    question: 'Which change stops the calls to the dead endpoint, and keeps the other calls working?',
     exhibit: exhibit.config('shipping-client.yaml', [
       'endpoints: [eu, us, asia]',
       '# each call needs its own region',
@@ -156,8 +160,9 @@ export const quiz = [
     ],
   }),
   ask.predict('busy-service', 'A breaker and a busy service', variants.slow, {
-    question:
-      'Payments can handle 16 calls per second, and gets 20. Only the first 13 % of customers can pay, before its queue gets too long. You add a breaker that opens for 1 s at a time. How many can pay now?',
+    situation:
+      'Payments can handle 16 calls per second, and gets 20. Only the first 13 % of customers can pay, before its queue gets too long. You add a breaker that opens for 1 s at a time.',
+    question: 'How many can pay now?',
     section: 'A breaker bets that the next call will fail too',
     hints: ['Does the queue grow until calls fail? What happens to it while a breaker is open?'],
     reason:
@@ -183,8 +188,9 @@ export const quiz = [
     twin: {
       difference: 'Payments is even slower',
       variant: variants.slower,
-      question:
-        'Payments can handle 13 calls per second, and gets 20, so its queue grows and only 7 % of customers can pay. You add a breaker that opens for 1 s if 5 of 10 calls fail. How many can pay now?',
+      situation:
+        'Payments can handle 13 calls per second, and gets 20, so its queue grows and only 7 % of customers can pay. You add a breaker that opens for 1 s if 5 of 10 calls fail.',
+      question: 'How many can pay now?',
       isScale: true,
       options: [
         option('unchanged', 'As few as before, or fewer', numbers({ share: { atMost: 7 } })),
@@ -200,8 +206,9 @@ export const quiz = [
 ];
 
 export const finalQuestion = ask.transfer('one-bad-customer', 'One customer’s broken import', {
-  question:
-    'All customers share one breaker in front of a healthy address service. It counts every reply except 200 as a failure, and opens for 30 s if half of the last 100 calls fail. One customer starts a long import. What happens to the other customers’ calls?',
+  situation:
+    'All customers share one breaker in front of a healthy address service. It counts every reply except 200 as a failure, and opens for 30 s if half of the last 100 calls fail. One customer starts a long import.',
+  question: 'What happens to the other customers’ calls?',
   exhibit: exhibit.log('Calls per second, as the import starts', [
     'caller      calls  reply',
     'the import     90  400 invalid postcode',

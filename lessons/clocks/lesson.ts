@@ -1,20 +1,29 @@
-import { answer, ask, claim, exhibit, option, possibility, row, run } from '#/course/author';
+import { range } from 'd3-array';
+import { answer, ask, claim, exhibit, option, possibility, run } from '#/course/author';
 import * as variants from './scenario';
 
 const expectLamps = (value: string) => [run.hasFacts({ storedValues: [value, value] })];
 const expectNoWriteLost = run.satisfies('no write loses to an older one');
 
 export const claims = [
-  claim.threshold('skew-against-gap', 'b-clock', {
-    text: '“Off” is lost exactly when B’s clock lags A’s by more than the time between the two writes.',
-    over: { from: -300, to: 300, step: 10 },
-    check: expectNoWriteLost,
-    rows: [
-      row('60 ms apart', variants.withGap(variants.accurateClocks, 60)).holdsFrom(-60),
-      row('250 ms apart', variants.withGap(variants.accurateClocks, 250)).holdsFrom(-250),
-      row('60 ms apart, A 100 ms fast', variants.aFast).holdsFrom(40),
-    ],
-  }),
+  ...[
+    { variant: variants.withGap(variants.accurateClocks, 60), keptFrom: -60 },
+    { variant: variants.withGap(variants.accurateClocks, 250), keptFrom: -250 },
+    { variant: variants.aFast, keptFrom: 40 },
+  ].flatMap(({ variant, keptFrom }, i) => [
+    claim.sweep(`skew-beyond-gap-${i}`, {
+      text: '“Off” is lost if B’s clock lags A’s by more than the time between the two writes.',
+      variant,
+      knobs: { 'b-clock': range(-300, keptFrom, 10) },
+      checks: [run.violates('no write loses to an older one')],
+    }),
+    claim.sweep(`skew-within-gap-${i}`, {
+      text: '“Off” is kept if B’s clock lags A’s by no more than that.',
+      variant,
+      knobs: { 'b-clock': range(keptFrom, 301, 10) },
+      checks: [expectNoWriteLost],
+    }),
+  ]),
   claim.sweep('one-clock', {
     text: 'If both writes go to A, “off” is kept, however wrong the clocks are.',
     variant: variants.oneReplica,
@@ -29,8 +38,9 @@ const twoRounds = (a: number, b: number) => variants.withRounds(variants.withClo
 export const quiz = [
   ask.predict('two-wrong-clocks', 'Two wrong clocks', twoRounds(300, 200), {
     replaces: ['fast-clocks'],
-    question:
-      'Replica A’s clock is 300 ms fast, and B’s 200 ms fast. Twice, Ann writes “on” at A and then “off” at B: first 150 ms apart, then 60 ms apart. The later timestamp wins. Which “off” is lost?',
+    situation:
+      'Replica A’s clock is 300 ms fast, and B’s 200 ms fast. Twice, Ann writes “on” at A and then “off” at B: first 150 ms apart, then 60 ms apart. The later timestamp wins.',
+    question: 'Which “off” is lost?',
     section: 'What counts is how far apart the clocks are',
     hints: ['How far apart are the two clocks? Compare that with the time between “on” and “off”.'],
     reason: 'A write at the slower clock is lost if the skew is larger than the time between the writes.',
@@ -59,8 +69,9 @@ export const quiz = [
       difference: 'both clocks are slow, and Ann tries three times',
       variant: variants.withRounds(variants.withClocks(-200, -300), [180, 80, 60]),
       changes: ['a-clock', 'b-clock', 'workload'],
-      question:
-        'Replica A’s clock is 200 ms slow, and B’s 300 ms slow. Three times, Ann writes “on” at A and then “off” at B: 180, 80 and 60 ms apart. The later timestamp wins. How often is “off” lost?',
+      situation:
+        'Replica A’s clock is 200 ms slow, and B’s 300 ms slow. Three times, Ann writes “on” at A and then “off” at B: 180, 80 and 60 ms apart. The later timestamp wins.',
+      question: 'How often is “off” lost?',
       isScale: true,
       options: [
         option('never', 'Never', expectLost(0)),
@@ -100,8 +111,9 @@ export const quiz = [
     ],
   }),
   ask.transfer('fast-node', 'Writes after a fast clock', {
-    question:
-      'The store keeps the write with the latest timestamp. Each server stamps writes with its own clock. Server A’s clock is 30 s fast, B’s is right, and C’s is 10 s slow. Which status do all replicas have in the end?',
+    situation:
+      'The store keeps the write with the latest timestamp. Each server stamps writes with its own clock. Server A’s clock is 30 s fast, B’s is right, and C’s is 10 s slow.',
+    question: 'Which status do all replicas have in the end?',
     exhibit: exhibit.log('Writes to one row, with their real times', [
       '12:00:00 via A  status=paid       ok',
       '12:00:10 via B  status=packed     ok',
@@ -133,8 +145,9 @@ export const quiz = [
     'One fast clock, one slow',
     (slowMs) => variants.withGap(variants.withClocks(60, -slowMs), 170),
     {
-      question:
-        'Replica A’s clock is 60 ms fast. Ann writes “on” at A, and 170 ms later “off” at B. The later timestamp wins. How slow must B’s clock be for “off” to be lost?',
+      situation:
+        'Replica A’s clock is 60 ms fast. Ann writes “on” at A, and 170 ms later “off” at B. The later timestamp wins.',
+      question: 'How slow must B’s clock be for “off” to be lost?',
       section: 'What counts is how far apart the clocks are',
       hints: ['How far apart must the two clocks be? How far apart are they if B’s clock is right?'],
       reason:
@@ -159,8 +172,9 @@ export const quiz = [
     },
   ),
   ask.transfer('merged-logs', 'Two lines from two servers', {
-    question:
-      'Each server stamps its log with its own wall clock. NTP keeps each clock within 50 ms of the right time. What do these lines tell you about the real order?',
+    situation:
+      'Each server stamps its log with its own wall clock. NTP keeps each clock within 50 ms of the right time.',
+    question: 'What do these lines tell you about the real order?',
     section: 'What counts is how far apart the clocks are',
     hints: ['What is the earliest and the latest real time of each line?'],
     reason:
@@ -185,8 +199,8 @@ export const quiz = [
     ],
   }),
   ask.transfer('time-server', 'Asking a time server', {
-    question:
-      'You ask a time server for the time. A message takes at least 15 ms in each direction. What can the server’s clock read at the moment when its answer arrives?',
+    situation: 'You ask a time server for the time. A message takes at least 15 ms in each direction.',
+    question: 'What can the server’s clock read at the moment when its answer arrives?',
     exhibit: exhibit.log('Your log, timed with a monotonic clock', [
       ' 0 ms  sent: what time is it?',
       '40 ms  received: it is 1,000 ms',
@@ -215,8 +229,9 @@ export const quiz = [
 ];
 
 export const finalQuestion = ask.transfer('three-error-bounds', 'Three servers, three clocks', {
-  question:
-    'Each server stamps its log with its own wall clock, and reports the most that this clock can be wrong. Which order do the timestamps prove?',
+  situation:
+    'Each server stamps its log with its own wall clock, and reports the most that this clock can be wrong.',
+  question: 'Which order do the timestamps prove?',
   exhibit: exhibit.log('Three logs, sorted by timestamp', [
     '09:00:00.100 ±10 ms  auth   key revoked',
     '09:00:00.130 ±25 ms  files  report downloaded',

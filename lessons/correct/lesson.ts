@@ -10,8 +10,9 @@ const ONE_PARCEL_PER_PAYMENT = 'one parcel per payment';
 
 export const quiz = [
   ask.predict('bet', 'A bad link to the warehouse', variants.greenDashboard, {
-    question:
-      'The link to the warehouse loses messages. The shop waits 1 s for the warehouse, and then thanks the customer anyway. What goes wrong?',
+    situation:
+      'The link to the warehouse loses messages. The shop waits 1 s for the warehouse, and then thanks the customer anyway.',
+    question: 'What goes wrong?',
     pauseBefore: { type: 'command', verb: 'rule' },
     section: 'No errors doesn’t mean no harm',
     hints: ['What does a customer see if the warehouse never hears of the order?'],
@@ -39,8 +40,9 @@ export const quiz = [
     ],
   }),
   ask.transfer('silent-job', 'An alert that stays silent', {
-    question:
-      'The property is that every paid order gets an invoice within an hour. The invoice worker hangs without logging anything, and orders keep coming. Which additional alert notices that?',
+    situation:
+      'The property is that every paid order gets an invoice within an hour. The invoice worker hangs without logging anything, and orders keep coming.',
+    question: 'Which additional alert notices that?',
     exhibit: exhibit.config('alerts.yaml', [
       '- name: api_errors',
       '  when: http_5xx_rate > 1%',
@@ -66,8 +68,9 @@ export const quiz = [
     ],
   }),
   ask.predict('which-property', 'Which kind of property breaks', variants.outboxWithoutKeys, {
-    question:
-      'Each paid order must ship in the end, and never twice. For a while, the warehouse’s link loses and delays messages. The outbox resends orders, without idempotency keys. What is violated?',
+    situation:
+      'Each paid order must ship in the end, and never twice. For a while, the warehouse’s link loses and delays messages. The outbox resends orders, without idempotency keys.',
+    question: 'What is violated?',
     pauseBefore: { type: 'command', verb: 'rule' },
     section: 'Safety and liveness',
     hints: ['Can an order stay without a parcel? Can it get two? Which of these rules says “never”?'],
@@ -92,8 +95,9 @@ export const quiz = [
       difference: 'customers tap twice, and the warehouse is down for a while',
       variant: variants.secondTapsAndLateParcels,
       changes: ['incident', 'down'],
-      question:
-        'Each purchase must ship in the end, and never twice. Some customers tap “Buy” twice, and the warehouse is down for 8 s. The shop has an outbox, but no idempotency keys. What is violated?',
+      situation:
+        'Each purchase must ship in the end, and never twice. Some customers tap “Buy” twice, and the warehouse is down for 8 s. The shop has an outbox, but no idempotency keys.',
+      question: 'What is violated?',
       options: [
         option('both-hold', 'Neither property', numbers({ missing: 0, doubleParcels: 0 })),
         option('safety-holds', 'Only liveness', numbers({ missing: { atLeast: 1 }, doubleParcels: 0 })),

@@ -15,6 +15,11 @@ function countUnshipped(facts: PictureRun, atUs: number): number {
     .size;
 }
 
+const countErrors = (facts: PictureRun, atUs: number) =>
+  facts
+    .getEntries({ type: 'sent' })
+    .filter((entry) => entry.type === 'sent' && entry.kind === 'error' && entry.at < atUs).length;
+
 const countChargedTwice = (facts: PictureRun, atUs: number) =>
   new Set(getCustomers(facts, 'charges', atUs).filter((one, i, all) => all.indexOf(one) < i)).size;
 
@@ -37,7 +42,7 @@ export const silentLoss = picture.timeline({
   charts: [
     {
       title: 'Errors so far',
-      series: [{ count: { type: 'sent', kind: 'error' }, isCumulative: true, tone: 'failed' }],
+      series: [{ getValue: countErrors, tone: 'failed' }],
     },
     { title: 'Paid, but no parcel', series: [{ getValue: countUnshipped, tone: 'harm' }] },
   ],

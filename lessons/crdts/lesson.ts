@@ -8,8 +8,9 @@ const expectBothLists = (...items: string[]) => [run.hasFacts({ items })];
 export const quiz = [
   ask.predict('add-meets-delete', 'One adds, the other deletes', variants.unseenCheese, {
     replaces: ['cheese-added-again'],
-    question:
-      'The phones use an OR-set, and both lists say cheese and ham. Offline, Sam adds cheese once more. Later, still offline, Kim deletes cheese and ham. What do the lists say after they sync?',
+    situation:
+      'The phones use an OR-set, and both lists say cheese and ham. Offline, Sam adds cheese once more. Later, still offline, Kim deletes cheese and ham.',
+    question: 'What do the lists say after they sync?',
     pauseBefore: { type: 'invoked', node: 'kim' },
     section: 'A deletion needs a record of what it deleted',
     hints: [
@@ -33,8 +34,9 @@ export const quiz = [
     twin: {
       difference: 'both add ham, and Sam deletes everything',
       variant: variants.unseenHam,
-      question:
-        'The phones use an OR-set, and both lists say cheese. Offline, Kim adds ham. Later, still offline, Sam adds ham too, and then deletes ham and cheese. What do the lists say after they sync?',
+      situation:
+        'The phones use an OR-set, and both lists say cheese. Offline, Kim adds ham. Later, still offline, Sam adds ham too, and then deletes ham and cheese.',
+      question: 'What do the lists say after they sync?',
       options: [
         option('nothing', 'Nothing', expectBothLists()),
         option('cheese', 'Only cheese', expectBothLists('cheese')),
@@ -46,8 +48,9 @@ export const quiz = [
     },
   }),
   ask.transfer('merge-likes', 'Reviewing a merge function', {
-    question:
-      'Two replicas each count likes, and send each other their state again and again. Both start at 10. While they are disconnected, A gets 2 likes and B gets 3. What happens after they reconnect?',
+    situation:
+      'Two replicas each count likes, and send each other their state again and again. Both start at 10. While they are disconnected, A gets 2 likes and B gets 3.',
+    question: 'What happens after they reconnect?',
     exhibit: exhibit.code('likes.ts', [
       'function like(state) {',
       '  return { count: state.count + 1 };',
@@ -76,8 +79,9 @@ export const quiz = [
     ],
   }),
   ask.predict('two-tags', 'One item that was added twice', variants.withHamDeletedAt(4000), {
-    question:
-      'The phones use an OR-set, and both lists say cheese. Offline, Kim and Sam each add ham. The phones sync, and then Kim deletes ham, once. What do the lists say in the end?',
+    situation:
+      'The phones use an OR-set, and both lists say cheese. Offline, Kim and Sam each add ham. The phones sync, and then Kim deletes ham, once.',
+    question: 'What do the lists say in the end?',
     pauseBefore: { type: 'invoked', node: 'kim', nth: 2 },
     section: 'A deletion needs a record of what it deleted',
     hints: ['Which tags for ham does Kim’s phone know when she deletes it?'],

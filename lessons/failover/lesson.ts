@@ -28,8 +28,9 @@ export const quiz = [
     'A busier shop',
     { knobs: busyShop },
     {
-      question:
-        'The shop takes 50 orders per second, and A waits for no replica. B lags by 200 ms, and C by 400 ms. Then A crashes, and the most up-to-date replica takes over. How many confirmed orders are lost?',
+      situation:
+        'The shop takes 50 orders per second, and A waits for no replica. B lags by 200 ms, and C by 400 ms. Then A crashes, and the most up-to-date replica takes over.',
+      question: 'How many confirmed orders are lost?',
       // At the crash, the stage also counts the copies in flight as “only on A”.
       pauseBefore: { type: 'delivered', to: 'A' },
       section: 'A failover loses what wasn’t copied yet',
@@ -51,8 +52,9 @@ export const quiz = [
         difference: 'fewer orders, and longer lags',
         variant: { knobs: { rate: 20, lag: 400 } },
         changes: ['lag', 'rate'],
-        question:
-          'The shop takes 20 orders per second, and A waits for no replica. B lags by 400 ms, and C by 800 ms. Then A crashes, and the most up-to-date replica takes over. How many confirmed orders are lost?',
+        situation:
+          'The shop takes 20 orders per second, and A waits for no replica. B lags by 400 ms, and C by 800 ms. Then A crashes, and the most up-to-date replica takes over.',
+        question: 'How many confirmed orders are lost?',
         isScale: true,
         options: [8, 12, 16, 24].map((lost) => option(`lost-${lost}`, `${lost} orders`, numbers({ lost }))),
         key: 'lost-8',
@@ -62,8 +64,9 @@ export const quiz = [
     },
   ),
   ask.predict('wait-for-both', 'Waiting for two replicas', variants.waitsForBoth, {
-    question:
-      'There are three databases, and the primary always waits for two replicas. Database A crashes and stays down. B takes over, and C is running. What do the customers notice?',
+    situation:
+      'There are three databases, and the primary always waits for two replicas. Database A crashes and stays down. B takes over, and C is running.',
+    question: 'What do the customers notice?',
     pauseBefore: { type: 'crashed' },
     section: 'Ask every replica that could have the only copy',
     hints: ['How many replicas does B have?'],
@@ -90,8 +93,9 @@ export const quiz = [
     twin: {
       difference: 'database A comes back as a replica after 2 s',
       variant: variants.waitsForBothUntilRestart,
-      question:
-        'There are three databases, and the primary always waits for two replicas. Database A crashes, and B soon takes over. After 2 s, A comes back as a replica. What do the customers notice?',
+      situation:
+        'There are three databases, and the primary always waits for two replicas. Database A crashes, and B soon takes over. After 2 s, A comes back as a replica.',
+      question: 'What do the customers notice?',
       options: [
         option('after-failover', 'Confirmations resume once B takes over.', [
           run.counts('lost', 0),
@@ -113,8 +117,9 @@ export const quiz = [
     },
   }),
   ask.transfer('fallback', 'A setting for slow replicas', {
-    question:
-      'Your team promises that a failover loses no confirmed payment. The primary loses its link to both replicas, keeps serving clients for a minute, and then its disk fails. Which confirmed payments does the new primary lack?',
+    situation:
+      'Your team promises that a failover loses no confirmed payment. The primary loses its link to both replicas, keeps serving clients for a minute, and then its disk fails.',
+    question: 'Which confirmed payments does the new primary lack?',
     exhibit: exhibit.config('database.yaml', [
       'replication:',
       '  replicas: [db2, db3]',
@@ -145,8 +150,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('copies-stop', 'Trouble before the crash', variants.withCopiesLostFor, {
-    question:
-      'Database A confirms 50 orders per second without waiting, and sends B a copy of each 100 ms later. From some moment until A crashes, the network loses every copy that A sends. Then B takes over. How long must that period be for B to lack more than 20 confirmed orders?',
+    situation:
+      'Database A confirms 50 orders per second without waiting, and sends B a copy of each 100 ms later. From some moment until A crashes, the network loses every copy that A sends. Then B takes over.',
+    question: 'How long must that period be for B to lack more than 20 confirmed orders?',
     section: 'A failover loses what wasn’t copied yet',
     hints: ['Which orders has A confirmed, but not yet sent, when it crashes?'],
     reason:
@@ -171,8 +177,9 @@ export const quiz = [
     },
   }),
   ask.transfer('failover-log', 'Choosing a replica at night', {
-    question:
-      'Each commit waited for any one of the three replicas. The old primary is destroyed. You must not lose a confirmed write. What do you do?',
+    situation:
+      'Each commit waited for any one of the three replicas. The old primary is destroyed. You must not lose a confirmed write.',
+    question: 'What do you do?',
     exhibit: exhibit.log('Failover manager', [
       '03:12:04 db1 (primary): no answer',
       '03:12:09 db2: stored up to entry 88412',
@@ -202,8 +209,9 @@ export const quiz = [
 ];
 
 export const finalQuestion = ask.transfer('four-replicas', 'A failover with four replicas', {
-  question:
-    'The primary is destroyed. The failover manager will promote the longest log among the replicas that answer. What is the smallest number of answers that guarantees that no confirmed write is lost?',
+  situation:
+    'The primary is destroyed. The failover manager will promote the longest log among the replicas that answer.',
+  question: 'What is the smallest number of answers that guarantees that no confirmed write is lost?',
   exhibit: exhibit.config('cluster.yaml', [
     'primary: db1',
     'replicas: [db2, db3, db4, db5]',

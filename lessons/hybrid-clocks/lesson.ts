@@ -27,8 +27,9 @@ export const quiz = [
     'A backup with a fast clock',
     variants.withBackupAt(1200, variants.withClock(200, 'clock')),
     {
-      question:
-        'A pizza is ordered at 1,100 ms, paid at 1,140 ms and baked at 1,180 ms. Only Payment’s clock is wrong: 200 ms fast. With wall-clock timestamps, what is in a backup as of 1,200 ms?',
+      situation:
+        'A pizza is ordered at 1,100 ms, paid at 1,140 ms and baked at 1,180 ms. Only Payment’s clock is wrong: 200 ms fast.',
+      question: 'With wall-clock timestamps, what is in a backup as of 1,200 ms?',
       pauseBefore: { type: 'delivered', to: 'payment' },
       section: '“As of 1,000 ms” is a different moment on each server',
       hints: [
@@ -54,8 +55,9 @@ export const quiz = [
       ],
       twin: {
         difference: 'Shop has the fast clock, and Payment’s is right',
-        question:
-          'A pizza is ordered at 1,100 ms, paid at 1,140 ms and baked at 1,180 ms. Only Shop’s clock is wrong: 200 ms fast. With wall-clock timestamps, what is in a backup as of 1,200 ms?',
+        situation:
+          'A pizza is ordered at 1,100 ms, paid at 1,140 ms and baked at 1,180 ms. Only Shop’s clock is wrong: 200 ms fast.',
+        question: 'With wall-clock timestamps, what is in a backup as of 1,200 ms?',
         variant: variants.fastShop,
         changes: ['payment-clock', 'script'],
         pauseBefore: { type: 'invoked' },
@@ -96,8 +98,9 @@ export const quiz = [
     'How fast may one clock be?',
     (fastMs) => variants.withBackupAt(1240, variants.withClock(fastMs)),
     {
-      question:
-        'All servers use hybrid clocks. A pizza is ordered at 1,100 ms, paid at 1,140 ms and baked at 1,180 ms. The backup has all steps stamped up to 1,240 ms. Only Payment’s clock is wrong: it is fast. What is the smallest error at which the backup lacks “baked”?',
+      situation:
+        'All servers use hybrid clocks. A pizza is ordered at 1,100 ms, paid at 1,140 ms and baked at 1,180 ms. The backup has all steps stamped up to 1,240 ms. Only Payment’s clock is wrong: it is fast.',
+      question: 'What is the smallest error at which the backup lacks “baked”?',
       section: 'One fast clock pulls the others ahead',
       hints: ['Which time does Payment’s message bring to Kitchen? Does that time advance on the way?'],
       reason:
@@ -124,8 +127,9 @@ export const quiz = [
     },
   ),
   ask.transfer('future-timestamps', 'Timestamps from the future', {
-    question:
-      'The servers use hybrid clocks (time + counter), and accept any timestamp. B’s wall clock is right. After the log ends, A’s clock is corrected. Which timestamp does B give to its next write, at 12:05:00?',
+    situation:
+      'The servers use hybrid clocks (time + counter), and accept any timestamp. B’s wall clock is right. After the log ends, A’s clock is corrected.',
+    question: 'Which timestamp does B give to its next write, at 12:05:00?',
     exhibit: exhibit.log('Server B, with its wall clock', [
       '12:00:00 write      12:00:00 + 0',
       '12:00:01 A sends    13:00:01 + 0',

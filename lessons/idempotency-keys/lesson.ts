@@ -8,8 +8,9 @@ const expectPaid = (expected: number) => numbers({ paid: expected });
 export const quiz = [
   ask.predict('reused-key', 'A reinstalled app', variants.reusesKey, {
     replaces: ['pay-again'],
-    question:
-      'Nora buys a pizza with key 1. She reinstalls her app, which counts from 1 again, and buys a second pizza. Receipts get lost, so the app sends each payment twice. How many charges are there?',
+    situation:
+      'Nora buys a pizza with key 1. She reinstalls her app, which counts from 1 again, and buys a second pizza. Receipts get lost, so the app sends each payment twice.',
+    question: 'How many charges are there?',
     section: 'A key names the purchase, not the try',
     hints: ['How many different keys reach Payments?'],
     reason:
@@ -33,8 +34,9 @@ export const quiz = [
       difference: 'Nora buys three pizzas',
       variant: variants.reusesOlderKey,
       changes: ['script', 'workload'],
-      question:
-        'Nora buys two pizzas, with keys 1 and 2. She reinstalls her app, which counts from 1 again, and buys a third pizza. Receipts get lost, so the app sends each payment twice. How many charges are there?',
+      situation:
+        'Nora buys two pizzas, with keys 1 and 2. She reinstalls her app, which counts from 1 again, and buys a third pizza. Receipts get lost, so the app sends each payment twice.',
+      question: 'How many charges are there?',
       isScale: true,
       options: [
         option('per-customer', '1', expectPaid(10)),
@@ -48,8 +50,9 @@ export const quiz = [
     },
   }),
   ask.transfer('key-in-loop', 'Reviewing a retry loop', {
-    question:
-      'The provider makes one transfer per key. A job queue runs `payOut` again if the worker crashes. An invoice must be paid once, and a seller can have many invoices. Which key is right?',
+    situation:
+      'The provider makes one transfer per key. A job queue runs `payOut` again if the worker crashes. An invoice must be paid once, and a seller can have many invoices.',
+    question: 'Which key is right?',
     exhibit: exhibit.code('payout.ts', [
       'async function payOut(invoice) {',
       '  const key = /* ? */;',
@@ -82,8 +85,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('slow-charge', 'A charge that gets slower', variants.withChargeTime, {
-    question:
-      'Payments looks up the key, charges the card if the key is new, and then saves the key. Each message takes 50 ms. After 250 ms without a receipt, the phone retries with the same key. What is the shortest charge time at which Nora pays twice?',
+    situation:
+      'Payments looks up the key, charges the card if the key is new, and then saves the key. Each message takes 50 ms. After 250 ms without a receipt, the phone retries with the same key.',
+    question: 'What is the shortest charge time at which Nora pays twice?',
     section: 'Two tries can both pass the look-up',
     hints: ['When does the retry reach Payments? When is the key saved?'],
     reason:
@@ -131,8 +135,9 @@ export const quiz = [
     ],
   }),
   ask.predict('charge-then-crash', 'A crash between charge and key', variants.crashBetween, {
-    question:
-      'Payments charges the card, and then saves the key. This time it crashes between the two, and restarts. The phone retries with the same key. How many times is the card charged?',
+    situation:
+      'Payments charges the card, and then saves the key. This time it crashes between the two, and restarts. The phone retries with the same key.',
+    question: 'How many times is the card charged?',
     pauseBefore: { type: 'delivered', kind: 'order' },
     section: 'A crash can separate two writes',
     isScale: true,
@@ -163,8 +168,8 @@ export const quiz = [
     ],
   }),
   ask.transfer('keys-in-cache', 'Keeping keys in a cache', {
-    question:
-      'Assume that the cache never loses a key, and that clients retry until they get a success. What can still go wrong?',
+    situation: 'Assume that the cache never loses a key, and that clients retry until they get a success.',
+    question: 'What can still go wrong?',
     exhibit: exhibit.proposal('Proposal: deduplicate deposits', [
       'First, the handler adds the request’s key to a cache, with an atomic “set if absent”. If the key was already there, it replies with success at once.',
       'Otherwise, it adds the money to the wallet in the SQL database, once, and then replies with success.',
@@ -191,8 +196,8 @@ export const quiz = [
 ];
 
 export const finalQuestion = ask.transfer('keys-per-region', 'Where a retry arrives', {
-  question:
-    'A payment times out, and the app retries it 5 s later with the same key. Which retry can charge the card a second time?',
+  situation: 'A payment times out, and the app retries it 5 s later with the same key.',
+  question: 'Which retry can charge the card a second time?',
   exhibit: exhibit.proposal('Design note: payments in two regions', [
     'Europe and America each have several servers and one database. The two databases share nothing.',
     'A server saves the key and the charge in one transaction, in its region’s database. The key has a unique index, and is kept for a week.',

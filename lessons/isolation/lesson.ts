@@ -14,8 +14,9 @@ export const claims = [
 
 export const quiz = [
   ask.predict('guarded-cooks', 'Two cooks want to go home', variants.versionedCooks, {
-    question:
-      'A cook goes home if the database shows two on duty. Each cook’s row has a version column, which its UPDATE checks. Ann and Ben overlap, at Read Committed. What happens?',
+    situation:
+      'A cook goes home if the database shows two on duty. Each cook’s row has a version column, which its UPDATE checks. Ann and Ben overlap, at Read Committed.',
+    question: 'What happens?',
     pauseBefore: { type: 'delivered', kind: 'select' },
     section: 'Writes to different rows can still conflict',
     hints: ['Which rows does each cook rely on, and which of them are guarded?'],
@@ -39,8 +40,9 @@ export const quiz = [
       difference: 'each cook locks their own row, at Repeatable Read',
       variant: variants.cooksLockOwnRows,
       changes: ['fix', 'level'],
-      question:
-        'A cook goes home if the database shows two on duty. Each reads their own row FOR UPDATE, and the other row plainly. Ann and Ben overlap, at Repeatable Read. What happens to Ben, who is second?',
+      situation:
+        'A cook goes home if the database shows two on duty. Each reads their own row FOR UPDATE, and the other row plainly. Ann and Ben overlap, at Repeatable Read.',
+      question: 'What happens to Ben, who is second?',
       options: [
         option('retries', 'He gets error 40001, and stays', numbers({ onDuty: 1, aborts: 1 })),
         option('waits', 'He waits for Ann, and stays', numbers({ onDuty: 1, aborts: 0 })),
@@ -78,8 +80,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('early-read', 'Two sales, closer and closer', variants.withBensRead, {
-    question:
-      'At Read Committed, each sale reads a counter, sets it one higher, and commits. The database runs Ann’s read at 180 ms, her write, which locks the row, at 340 ms, and her commit at 500 ms. What is the latest time at which Ben’s read leads to a lost sale?',
+    situation:
+      'At Read Committed, each sale reads a counter, sets it one higher, and commits. The database runs Ann’s read at 180 ms, her write, which locks the row, at 340 ms, and her commit at 500 ms.',
+    question: 'What is the latest time at which Ben’s read leads to a lost sale?',
     section: 'By default, what you read can change before you commit',
     hints: ['Does a plain read wait for a lock? From when does it see Ann’s write?'],
     reason:
@@ -103,8 +106,8 @@ export const quiz = [
     },
   }),
   ask.transfer('error-40001', 'New errors at Serializable', {
-    question:
-      'Your team has switched PostgreSQL to Serializable, and now sees this log. What should the service do?',
+    situation: 'Your team has switched PostgreSQL to Serializable, and now sees this log.',
+    question: 'What should the service do?',
     exhibit: exhibit.log('Service log', [
       'BEGIN',
       'SELECT stock FROM items WHERE id = 7 -> 5',
@@ -130,8 +133,9 @@ export const quiz = [
     ],
   }),
   ask.transfer('room', 'Booking a meeting room', {
-    question:
-      'This runs on PostgreSQL at Repeatable Read, with no constraint on room and hour. The room is free, and two people book it for the same hour at once. What can happen?',
+    situation:
+      'This runs on PostgreSQL at Repeatable Read, with no constraint on room and hour. The room is free, and two people book it for the same hour at once.',
+    question: 'What can happen?',
     exhibit: exhibit.code('book.sql', [
       'SELECT id FROM bookings',
       'WHERE room = 7 AND hour = 14 FOR UPDATE;',

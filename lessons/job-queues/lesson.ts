@@ -19,8 +19,9 @@ const printRequest = (from: string) => ({ type: 'delivered', kind: 'print', from
 
 export const quiz = [
   ask.predict('heartbeats-cut-off', 'When the heartbeats stop', variants.cutOff, {
-    question:
-      'Workers send heartbeats, the visibility timeout is 3 s, and the printer prints every request. Worker A gets a 4 s job, loses its link to the queue, and keeps working. Worker B is idle. What happens?',
+    situation:
+      'Workers send heartbeats, the visibility timeout is 3 s, and the printer prints every request. Worker A gets a 4 s job, loses its link to the queue, and keeps working. Worker B is idle.',
+    question: 'What happens?',
     pauseBefore: { type: 'command', verb: 'cut' },
     section: 'Heartbeats let a short timeout cover a long job',
     isScale: true,
@@ -46,8 +47,9 @@ export const quiz = [
       difference: 'the network is fine, but A’s process is paused for 10 s',
       variant: variants.pausedWorker,
       pauseBefore: { type: 'command', verb: 'pause' },
-      question:
-        'Workers send heartbeats, the visibility timeout is 3 s, and the printer prints every request. While A renders, its process is paused for 10 s, and then goes on. B is idle. Whose book is printed?',
+      situation:
+        'Workers send heartbeats, the visibility timeout is 3 s, and the printer prints every request. While A renders, its process is paused for 10 s, and then goes on. B is idle.',
+      question: 'Whose book is printed?',
       options: [
         option('only-a', 'Only A’s, after the pause', [
           run.has(printRequest('A')),
@@ -93,8 +95,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('long-render', 'A book with more pages', variants.withWork, {
-    question:
-      'A queue sends a job to worker A, and hides it from idle worker B for 4 s. Worker A renders the book, sends it to the printer, waits for its “ok”, and sends “delete”. Each message takes 0.4 s. Without heartbeats or keys, how long must rendering take to get two books?',
+    situation:
+      'A queue sends a job to worker A, and hides it from idle worker B for 4 s. Worker A renders the book, sends it to the printer, waits for its “ok”, and sends “delete”. Each message takes 0.4 s.',
+    question: 'Without heartbeats or keys, how long must rendering take to get two books?',
     section: 'Heartbeats let a short timeout cover a long job',
     hints: ['The 4 s start when the job leaves the queue. What must arrive there before they end?'],
     reason:
@@ -118,8 +121,9 @@ export const quiz = [
     },
   }),
   ask.transfer('old-address', 'A job reads the old value', {
-    question:
-      'The queue is in Redis, and the job reads the user’s address from the database. Sometimes the email goes to the old address, and no job fails. Which change fixes that?',
+    situation:
+      'The queue is in Redis, and the job reads the user’s address from the database. Sometimes the email goes to the old address, and no job fails.',
+    question: 'Which change fixes that?',
     exhibit: exhibit.code('change-email.ts', [
       'await db.transaction(async (tx) => {',
       '  await tx.users.update(id, { email });',

@@ -24,8 +24,9 @@ const kitchenEndsAt = (counter: number) => run.counts('number of kitchen', count
 
 export const quiz = [
   ask.predict('lost-order', 'Counting after a lost message', variants.pizzaLost, {
-    question:
-      'Shop sends a pizza order with timestamp 1, then a taco order with 2. The pizza order is lost. Payment starts at 0, and logs each order that arrives. What is the last timestamp in Payment’s log?',
+    situation:
+      'Shop sends a pizza order with timestamp 1, then a taco order with 2. The pizza order is lost. Payment starts at 0, and logs each order that arrives.',
+    question: 'What is the last timestamp in Payment’s log?',
     section: 'Add 1 to the largest number that you have seen',
     pauseBefore: { type: 'delivered', to: 'payment' },
     hints: [
@@ -56,8 +57,9 @@ export const quiz = [
     ],
     twin: {
       difference: 'the pizza is late, and the taco is lost after Payment',
-      question:
-        'Payment gets a taco with timestamp 2, then a pizza with 1. It logs each and passes it on, but only the pizza reaches Kitchen. Both servers start at 0. Which timestamp does Kitchen log?',
+      situation:
+        'Payment gets a taco with timestamp 2, then a pizza with 1. It logs each and passes it on, but only the pizza reaches Kitchen. Both servers start at 0.',
+      question: 'Which timestamp does Kitchen log?',
       variant: variants.pizzaLateTacoLost,
       pauseBefore: { type: 'delivered', to: 'payment', nth: 2 },
       isScale: true,
@@ -73,8 +75,9 @@ export const quiz = [
     },
   }),
   ask.breakingPoint('faster-network', 'A network that gets faster', variants.withFastNetwork, {
-    question:
-      'Orders go from Shop to Payment to Kitchen. Each logs an order and passes it on immediately. The log is sorted by wall clocks, and only Payment’s is wrong: 45 ms fast. You make the network faster. What is the largest delay at which the log puts an effect before its cause?',
+    situation:
+      'Orders go from Shop to Payment to Kitchen. Each logs an order and passes it on immediately. The log is sorted by wall clocks, and only Payment’s is wrong: 45 ms fast. You make the network faster.',
+    question: 'What is the largest delay at which the log puts an effect before its cause?',
     section: 'A merged log can put an effect before its cause',
     hints: ['Which line does the fast clock move down the log? How much later is the next line written?'],
     reason:
@@ -100,8 +103,9 @@ export const quiz = [
     },
   }),
   ask.transfer('reply-timestamp', 'The timestamp of the next line', {
-    question:
-      'Both servers use Lamport clocks that count only log lines. Right after its last line, `api` sends its counter to `mail`, which then logs “mail queued”. Which timestamp does that line get?',
+    situation:
+      'Both servers use Lamport clocks that count only log lines. Right after its last line, `api` sends its counter to `mail`, which then logs “mail queued”.',
+    question: 'Which timestamp does that line get?',
     exhibit: exhibit.log('Both logs so far', [
       'server  Lamport  wall clock  line',
       'api     11       09:00:05    form checked',
@@ -141,8 +145,9 @@ export const quiz = [
     prefilled: ['p', 'q', 'r', 't'],
   }),
   ask.transfer('incident-log', 'What an incident log proves', {
-    question:
-      'The numbers are Lamport timestamps, and servers affect each other only through messages that carry them. You see only these lines. What do the timestamps prove?',
+    situation:
+      'The numbers are Lamport timestamps, and servers affect each other only through messages that carry them. You see only these lines.',
+    question: 'What do the timestamps prove?',
     exhibit: exhibit.log('incident.log', ['17  config  limits reloaded', '42  api     out of memory']),
     section: 'A smaller timestamp doesn’t prove a cause',
     hints: ['A cause has the smaller timestamp. Does that also work the other way round?'],
@@ -164,8 +169,9 @@ export const quiz = [
     ],
   }),
   ask.transfer('receive-rule', 'Reviewing a Lamport clock', {
-    question:
-      'With this code, a line about a received message sometimes sorts above the line that caused it. What must `onMessage` do before it calls `log`?',
+    situation:
+      'With this code, a line about a received message sometimes sorts above the line that caused it.',
+    question: 'What must `onMessage` do before it calls `log`?',
     exhibit: exhibit.code('logger.ts', [
       'let counter = 0;',
       'function log(text) {',
@@ -204,8 +210,8 @@ export const quiz = [
 ];
 
 export const finalQuestion = ask.transfer('two-messages', 'A worker’s next three events', {
-  question:
-    'A worker has a Lamport clock, and each line of its log is one event. Which timestamp does the last line get?',
+  situation: 'A worker has a Lamport clock, and each line of its log is one event.',
+  question: 'Which timestamp does the last line get?',
   exhibit: exhibit.log('worker.log', [
     '14  job started',
     ' ?  received a message with timestamp 21',

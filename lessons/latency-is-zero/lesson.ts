@@ -17,8 +17,9 @@ export const claims = [
 export const quiz = [
   ask.predict('work-and-travel', 'What a faster server saves', variants.fastServerAt1000Km, {
     replaces: ['faster-server'],
-    question:
-      'Nora loads 12 dishes, one after another, in 180 ms. Each takes 10 ms of travel, there and back, and 5 ms of work. You make the server 10× faster. How long does the menu take?',
+    situation:
+      'Nora loads 12 dishes, one after another, in 180 ms. Each takes 10 ms of travel, there and back, and 5 ms of work. You make the server 10× faster.',
+    question: 'How long does the menu take?',
     section: 'If the wait is travel, make fewer round trips',
     hints: ['Work out the new time for one dish: travel plus work.'],
     reason: 'A faster server shortens only the work. Find out first whether work or travel takes the time.',
@@ -41,8 +42,9 @@ export const quiz = [
       difference: 'the work takes longer than the travel',
       variant: variants.shortMenuAt2000Km,
       changes: ['work', 'distance', 'dishes'],
-      question:
-        'Nora loads 10 dishes, one after another, in 1 s. Each takes 20 ms of travel, there and back, and 80 ms of work. You make the server 2× faster. How long does the menu take?',
+      situation:
+        'Nora loads 10 dishes, one after another, in 1 s. Each takes 20 ms of travel, there and back, and 80 ms of work. You make the server 2× faster.',
+      question: 'How long does the menu take?',
       isScale: true,
       options: [
         option('one-trip', '420 ms', expectMs(420)),
@@ -54,8 +56,9 @@ export const quiz = [
     },
   }),
   ask.transfer('slow-report', 'A report after a move', {
-    question:
-      'This report became slow when its service moved to another region than the database. Users are next to the service. Which change saves the most time?',
+    situation:
+      'This report became slow when its service moved to another region than the database. Users are next to the service.',
+    question: 'Which change saves the most time?',
     exhibit: exhibit.log('Trace of GET /report', [
       'total                      8,241 ms',
       'query: list invoices          41 ms',
@@ -83,8 +86,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('five-batches', 'A longer menu', variants.inFiveBatches, {
-    question:
-      'Nora’s phone loads 30 dishes. It asks for 6 dishes per request, and waits for each answer before it asks again. The server works 4 ms on each dish. What is the shortest one-way delay at which the menu takes more than 300 ms?',
+    situation:
+      'Nora’s phone loads 30 dishes. It asks for 6 dishes per request, and waits for each answer before it asks again. The server works 4 ms on each dish.',
+    question: 'What is the shortest one-way delay at which the menu takes more than 300 ms?',
     section: 'If the wait is travel, make fewer round trips',
     hints: ['How much of the 300 ms is work? How many messages travel one after another?'],
     reason:
@@ -109,8 +113,9 @@ export const quiz = [
     },
   }),
   ask.transfer('checkout-trips', 'Round trips in a checkout page', {
-    question:
-      'Each call takes one round trip of 100 ms, and almost no work. You can’t change the APIs, but you can send calls at the same time. What is the shortest time in which this page can load?',
+    situation:
+      'Each call takes one round trip of 100 ms, and almost no work. You can’t change the APIs, but you can send calls at the same time.',
+    question: 'What is the shortest time in which this page can load?',
     exhibit: exhibit.code('checkout.ts', [
       'const user = await getUser(userId);',
       'const cart = await getCart(userId);',
@@ -140,8 +145,9 @@ export const quiz = [
     ],
   }),
   ask.transfer('slow-tiles', 'A page of parallel calls', {
-    question:
-      'Each call has a 5 % chance of taking 1 s, independently of the others. Otherwise it takes 10 ms. About how many page loads take 1 s?',
+    situation:
+      'Each call has a 5 % chance of taking 1 s, independently of the others. Otherwise it takes 10 ms.',
+    question: 'About how many page loads take 1 s?',
     section: 'Parallel requests wait for the slowest answer',
     hints: [
       'The page is fast only if all 20 calls are fast.',
@@ -174,8 +180,9 @@ export const quiz = [
 ];
 
 export const finalQuestion = ask.transfer('profile-page', 'A slow profile page', {
-  question:
-    'A round trip takes 80 ms. The link and the server have room for all calls at once, and only `getFeed` needs noticeable work. Which part adds the most to this page’s wait?',
+  situation:
+    'A round trip takes 80 ms. The link and the server have room for all calls at once, and only `getFeed` needs noticeable work.',
+  question: 'Which part adds the most to this page’s wait?',
   exhibit: exhibit.code('profile.ts', [
     'const user = await getUser(id);',
     '// 40 photos',

@@ -16,8 +16,9 @@ const bothWritesSucceed = [run.endsWith('alice-writes', 'ok'), run.endsWith('bob
 
 export const quiz = [
   ask.predict('early-read', 'An operation that starts first', variants.earlyRead, {
-    question:
-      'Bob starts a read at 0 ms, and B passes it on to A. Alice starts to write 1 at 10 ms. A message takes 80 ms between A and B, and 20 ms elsewhere. What does Bob get?',
+    situation:
+      'Bob starts a read at 0 ms, and B passes it on to A. Alice starts to write 1 at 10 ms. A message takes 80 ms between A and B, and 20 ms elsewhere.',
+    question: 'What does Bob get?',
     section: 'One server can give every operation its moment',
     pauseBefore: { type: 'delivered', kind: 'read' },
     hints: [
@@ -44,8 +45,9 @@ export const quiz = [
     twin: {
       difference: 'Bob writes too',
       variant: variants.earlyWrite,
-      question:
-        'Bob starts to write 2 at 0 ms, and B passes it on to A. Alice starts to write 1 at 10 ms. A message takes 80 ms between A and B, and 20 ms elsewhere. Later, Alice reads. What happens?',
+      situation:
+        'Bob starts to write 2 at 0 ms, and B passes it on to A. Alice starts to write 1 at 10 ms. A message takes 80 ms between A and B, and 20 ms elsewhere. Later, Alice reads.',
+      question: 'What happens?',
       pauseBefore: { type: 'delivered', kind: 'write' },
       options: [
         option('alice-last', 'Both writes succeed, and she reads 1', [
@@ -82,8 +84,9 @@ export const quiz = [
       'A bar shows when an operation can take effect. An operation that starts first can still come last.',
   }),
   ask.breakingPoint('old-value-from', 'An old value, read later and later', variants.withReadAt, {
-    question:
-      'Alice starts to write 1 at 85 ms. A message between her and server A takes 20 ms each way, and A answers at once. The update to B is so slow that Bob always reads 0 from B’s copy. What is the earliest start at which his read breaks linearizability?',
+    situation:
+      'Alice starts to write 1 at 85 ms. A message between her and server A takes 20 ms each way, and A answers at once. The update to B is so slow that Bob always reads 0 from B’s copy.',
+    question: 'What is the earliest start at which his read breaks linearizability?',
     section: 'One moment inside each operation must explain every answer',
     hints: ['Draw Alice’s write as a bar. Until when could a single lamp still be off?'],
     reason:
@@ -122,8 +125,9 @@ export const quiz = [
       'Either of two overlapping writes may win. But once both have ended, all reads must agree on the winner.',
   }),
   ask.transfer('test-log', 'Reading a consistency test', {
-    question:
-      'A test ran against one key, which was `off` at first. All times come from one clock, and there were no other writes. Which is the first read that proves that the store isn’t linearizable?',
+    situation:
+      'A test ran against one key, which was `off` at first. All times come from one clock, and there were no other writes.',
+    question: 'Which is the first read that proves that the store isn’t linearizable?',
     exhibit: exhibit.log('history.log', [
       'start  end  operation',
       '   10   90  write on',
@@ -154,8 +158,9 @@ export const quiz = [
     ],
   }),
   ask.transfer('cache-delete', 'A cache in front of a database', {
-    question:
-      'The database is linearizable, and so is the cache. No call fails. A `write` of 2 replaces 1, and returns. Can a `read` that starts afterwards return 1?',
+    situation:
+      'The database is linearizable, and so is the cache. No call fails. A `write` of 2 replaces 1, and returns.',
+    question: 'Can a `read` that starts afterwards return 1?',
     exhibit: exhibit.code('store.ts', [
       'async function write(value) {',
       '  await db.set(value);',
@@ -193,8 +198,9 @@ export const quiz = [
 ];
 
 export const finalQuestion = ask.transfer('price-after-timeout', 'A price after a timeout', {
-  question:
-    'A shop’s database promises linearizability. These are all the operations on one price, timed with one clock. Which is the first read that breaks the promise?',
+  situation:
+    'A shop’s database promises linearizability. These are all the operations on one price, timed with one clock.',
+  question: 'Which is the first read that breaks the promise?',
   exhibit: exhibit.log('price.log', [
     'start  end  operation',
     '    0   10  set $5: ok',

@@ -10,8 +10,9 @@ export const claims = [
 
 export const quiz = [
   ask.predict('small-batches', 'A crash with smaller batches', variants.smallBatches, {
-    question:
-      'Consumer A reads ten refunds in batches of 4, and commits its offset after each batch. It crashes when it has paid 7 refunds, and B takes over. What happens to the refunds?',
+    situation:
+      'Consumer A reads ten refunds in batches of 4, and commits its offset after each batch. It crashes when it has paid 7 refunds, and B takes over.',
+    question: 'What happens to the refunds?',
     pauseBefore: { type: 'crashed' },
     section: 'The work and the offset must be one write',
     hints: ['Which offset did A commit last? B starts there.'],
@@ -42,8 +43,9 @@ export const quiz = [
       difference: 'a batch holds 3 refunds, and A crashes after paying 4',
       variant: variants.earlyCrash,
       changes: ['batch', 'script'],
-      question:
-        'Consumer A reads ten refunds in batches of 3, and commits its offset after each batch. It crashes when it has paid 4 refunds, and B takes over. What happens to the refunds?',
+      situation:
+        'Consumer A reads ten refunds in batches of 3, and commits its offset after each batch. It crashes when it has paid 4 refunds, and B takes over.',
+      question: 'What happens to the refunds?',
       options: [
         option('four-twice', '4 are paid twice', numbers({ repeated: 4 })),
         option('one-twice', '1 is paid twice', numbers({ repeated: 1 })),
@@ -83,8 +85,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('large-batches', 'Larger and larger batches', variants.withBatchSize, {
-    question:
-      'Nothing crashes. A consumer polls for a batch, pays each refund in 0.35 s, and then commits. The batch and the commit each travel for 0.3 s. The broker replaces a consumer 3 s after its last poll arrived. What is the smallest batch that gets a refund paid twice?',
+    situation:
+      'Nothing crashes. A consumer polls for a batch, pays each refund in 0.35 s, and then commits. The batch and the commit each travel for 0.3 s. The broker replaces a consumer 3 s after its last poll arrived.',
+    question: 'What is the smallest batch that gets a refund paid twice?',
     section: 'A replaced consumer can still write',
     hints: ['What does the broker do with the commit of a consumer that it has replaced?'],
     reason:
@@ -110,8 +113,9 @@ export const quiz = [
     },
   }),
   ask.transfer('email', 'An email in a Kafka transaction', {
-    question:
-      'The consumer crashes after it has sent an email, and before the transaction commits. It restarts and catches up. What happens for this order?',
+    situation:
+      'The consumer crashes after it has sent an email, and before the transaction commits. It restarts and catches up.',
+    question: 'What happens for this order?',
     exhibit: exhibit.proposal('Proposal: exactly-once emails', [
       'For each order, the consumer opens a Kafka transaction, sends the email through our mail provider, and writes an “email sent” event back to Kafka.',
       'It commits its offset in the same transaction. Readers see only committed events.',
@@ -137,8 +141,9 @@ export const quiz = [
   }),
   ask.transfer('published-twice', 'A repeat without a crash', {
     replaces: ['one-partition'],
-    question:
-      'This consumer saves its offset in each payment’s transaction, and only if the offset hasn’t moved. Still, refund R-17 was paid twice. Which change prevents that?',
+    situation:
+      'This consumer saves its offset in each payment’s transaction, and only if the offset hasn’t moved. Still, refund R-17 was paid twice.',
+    question: 'Which change prevents that?',
     exhibit: exhibit.log('Consumer A’s payments', [
       'OFFSET  REFUND  RESULT',
       '40      R-17    paid',

@@ -15,8 +15,9 @@ const expectCharges = (length: number) => [{ node: 'payment', list: 'ledger', le
 
 export const quiz = [
   ask.predict('slow-request', 'A slow request', variants.slowRequest, {
-    question:
-      'The request needs 300 ms to reach the service. The browser gives up after 200 ms, and doesn’t retry. How many times is the card charged?',
+    situation:
+      'The request needs 300 ms to reach the service. The browser gives up after 200 ms, and doesn’t retry.',
+    question: 'How many times is the card charged?',
     scene: 'compact-charge',
     pauseBefore: { type: 'timer fired', node: 'browser' },
     section: 'Only some errors prove that a call failed',
@@ -44,8 +45,9 @@ export const quiz = [
     twin: {
       difference: 'the browser retries twice',
       variant: variants.slowRequestRetriedTwice,
-      question:
-        'A request needs 300 ms to reach the service. The browser’s timeout is 200 ms, and it retries twice. How many times is the card charged?',
+      situation:
+        'A request needs 300 ms to reach the service. The browser’s timeout is 200 ms, and it retries twice.',
+      question: 'How many times is the card charged?',
       isScale: true,
       options: [
         option('zero', 'Not at all', expectCharges(0)),
@@ -84,8 +86,9 @@ export const quiz = [
     ],
   }),
   ask.predict('retry', 'A retry after a lost reply', variants.retryAfterLostReceipt, {
-    question:
-      'The service charges for every request. Its first reply is lost, and the browser asks once more after its timeout. How many times is the card charged?',
+    situation:
+      'The service charges for every request. Its first reply is lost, and the browser asks once more after its timeout.',
+    question: 'How many times is the card charged?',
     scene: 'compact-charge',
     pauseBefore: { type: 'delivered', kind: 'charge' },
     section: 'A retry can repeat the work',
@@ -114,8 +117,9 @@ export const quiz = [
       difference: 'a request and then two replies are lost, and the browser retries three times',
       variant: variants.requestAndReceiptsLost,
       changes: ['retries', 'script'],
-      question:
-        'The service charges for every request. The first request is lost. The next two arrive, but their replies are lost. The fourth gets a receipt. How many times is the card charged?',
+      situation:
+        'The service charges for every request. The first request is lost. The next two arrive, but their replies are lost. The fourth gets a receipt.',
+      question: 'How many times is the card charged?',
       pauseBefore: { type: 'dropped' },
       isScale: true,
       options: [
@@ -156,8 +160,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('slow-link', 'A link that only gets slower', variants.retryWithLatency, {
-    question:
-      'No message is lost. The service charges for every request, and answers immediately. After 330 ms without a receipt, the browser asks once more. What is the shortest one-way delay at which the card is charged twice?',
+    situation:
+      'No message is lost. The service charges for every request, and answers immediately. After 330 ms without a receipt, the browser asks once more.',
+    question: 'What is the shortest one-way delay at which the card is charged twice?',
     scene: 'compact-charge',
     section: 'A retry can repeat the work',
     hints: ['How many messages must arrive before the timeout ends?'],
@@ -182,8 +187,8 @@ export const quiz = [
     },
   }),
   ask.transfer('refund-handler', 'Reviewing a refund handler', {
-    question:
-      'You are reviewing this code. Support staff send a refund again if its status is `failed`. Which review comment prevents double refunds?',
+    situation: 'You are reviewing this code. Support staff send a refund again if its status is `failed`.',
+    question: 'Which review comment prevents double refunds?',
     exhibit: exhibit.code('refund.ts', [
       'async function refund(order) {',
       '  try {',
@@ -218,8 +223,9 @@ export const quiz = [
 ];
 
 export const finalQuestion = ask.transfer('hotel-booking', 'A booking without a reply', {
-  question:
-    'Your travel app asked a hotel to book a room. The hotel’s list always shows every booking that it has made so far. What do you know at the end of this log?',
+  situation:
+    'Your travel app asked a hotel to book a room. The hotel’s list always shows every booking that it has made so far.',
+  question: 'What do you know at the end of this log?',
   exhibit: exhibit.log('Log of your app', [
     '10:00:00 book a room for Kim: sent',
     '10:00:05 timeout, connection closed',

@@ -20,8 +20,9 @@ const expectTimeouts = (...apps: readonly string[]) =>
 
 export const quiz = [
   ask.predict('same-hiccup', 'Answers suddenly get slower', variants.slowerWithAdaptiveTimeout, {
-    question:
-      'Answers take about 10 ms in the office, 400 ms on the train and 600 ms on the ferry. So far, each app’s adaptive timeout is 2 to 3 times that. Now all answers take 200 ms more. Which apps time out?',
+    situation:
+      'Answers take about 10 ms in the office, 400 ms on the train and 600 ms on the ferry. So far, each app’s adaptive timeout is 2 to 3 times that. Now all answers take 200 ms more.',
+    question: 'Which apps time out?',
     section: 'A pause needs the same margin on every link',
     hints: ['For each app, compare its timeout with the time that an answer takes now.'],
     reason:
@@ -51,8 +52,9 @@ export const quiz = [
     twin: {
       difference: 'only the train and the ferry get slower, by 750 ms',
       variant: variants.slowerTrainAndFerry,
-      question:
-        'Answers take about 400 ms on the train and 600 ms on the ferry. So far, each app’s adaptive timeout is 2.5 times that. Now both answers take 750 ms more. Which apps time out?',
+      situation:
+        'Answers take about 400 ms on the train and 600 ms on the ferry. So far, each app’s adaptive timeout is 2.5 times that. Now both answers take 750 ms more.',
+      question: 'Which apps time out?',
       options: [
         option('none', 'Neither of them', expectTimeouts()),
         option('train', 'Only the train', expectTimeouts('train')),
@@ -65,8 +67,9 @@ export const quiz = [
     },
   }),
   ask.transfer('regional-timeout', 'Callers in three regions', {
-    question:
-      'Of 1,000 healthy calls, 999 finish within the time called p99.9. In each region, you want at most 1 false alarm per 1,000 calls, and to notice real failures soon. Which timeout do you choose?',
+    situation:
+      'Of 1,000 healthy calls, 999 finish within the time called p99.9. In each region, you want at most 1 false alarm per 1,000 calls, and to notice real failures soon.',
+    question: 'Which timeout do you choose?',
     exhibit: exhibit.log('Response times by caller', [
       'caller   share  average    p99.9',
       'local     90 %    10 ms    40 ms',
@@ -93,8 +96,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('longest-pause', 'A timeout with a minimum', variants.pauseWithMinimum, {
-    question:
-      'Answers take 10 ms in the office, 120 ms on the train and 600 ms on the ferry. Each app measures one answer, and sets its timeout to 3 × that time, but at least 450 ms. Then Sam pauses before his next answers. What is the shortest pause that causes a false alarm?',
+    situation:
+      'Answers take 10 ms in the office, 120 ms on the train and 600 ms on the ferry. Each app measures one answer, and sets its timeout to 3 × that time, but at least 450 ms. Then Sam pauses before his next answers.',
+    question: 'What is the shortest pause that causes a false alarm?',
     section: 'A pause needs the same margin on every link',
     hints: ['Work out each app’s timeout. Which timeout is closest to that app’s usual answer time?'],
     reason:
@@ -120,8 +124,9 @@ export const quiz = [
     },
   }),
   ask.transfer('adaptive-floor', 'Reviewing an adaptive timeout', {
-    question:
-      'This client reports a failure when a call times out. For an hour, every answer takes almost exactly 2 ms. Then the healthy server pauses once, for 30 ms. What happens?',
+    situation:
+      'This client reports a failure when a call times out. For an hour, every answer takes almost exactly 2 ms. Then the healthy server pauses once, for 30 ms.',
+    question: 'What happens?',
     exhibit: exhibit.code('timeout.ts', [
       'function onAnswer(ms) {',
       '  const error = Math.abs(ms - average);',
@@ -149,8 +154,9 @@ export const quiz = [
     ],
   }),
   ask.transfer('never-learns', 'From Wi-Fi to a satellite link', {
-    question:
-      'On Wi-Fi, this app has learned a timeout of 100 ms. Then it moves to a link where answers take 600 ms, and every call fails from then on. Which change lets it recover?',
+    situation:
+      'On Wi-Fi, this app has learned a timeout of 100 ms. Then it moves to a link where answers take 600 ms, and every call fails from then on.',
+    question: 'Which change lets it recover?',
     section: 'What an app can’t know in advance',
     hints: ['Which lines run when a call times out?'],
     reason:

@@ -6,8 +6,9 @@ export const claims = [];
 export const quiz = [
   ask.predict('three-losses', 'Three lost messages', variants.mostlyOrdersLost, {
     replaces: ['only-orders'],
-    question:
-      'The app repeats each of 6 orders until it is confirmed, and Sam remembers no IDs. The link loses 2 orders and 1 confirmation, and nothing is late. How many pizzas does Sam bake?',
+    situation:
+      'The app repeats each of 6 orders until it is confirmed, and Sam remembers no IDs. The link loses 2 orders and 1 confirmation, and nothing is late.',
+    question: 'How many pizzas does Sam bake?',
     pauseBefore: { type: 'delivered' },
     section: 'Repeating turns losses into duplicates',
     isScale: true,
@@ -35,8 +36,9 @@ export const quiz = [
       difference: 'all three losses hit a single order',
       variant: variants.sentFourTimes,
       changes: ['orders', 'script'],
-      question:
-        'The app repeats one order until it is confirmed, and Sam remembers no IDs. The link loses the order once, and then 2 confirmations. Nothing is late. How many pizzas does Sam bake?',
+      situation:
+        'The app repeats one order until it is confirmed, and Sam remembers no IDs. The link loses the order once, and then 2 confirmations. Nothing is late.',
+      question: 'How many pizzas does Sam bake?',
       pauseBefore: { type: 'dropped' },
       isScale: true,
       options: [
@@ -78,8 +80,9 @@ export const quiz = [
     ],
   }),
   ask.transfer('retry-key', 'Reviewing a retry loop', {
-    question:
-      'The server remembers each `id` that it has handled, and ignores a repeat. Customers are still charged twice now and then. Two purchases of the same amount must both count. Which change fixes it?',
+    situation:
+      'The server remembers each `id` that it has handled, and ignores a repeat. Customers are still charged twice now and then. Two purchases of the same amount must both count.',
+    question: 'Which change fixes it?',
     exhibit: exhibit.code('pay.ts', [
       'async function pay(card, amount) {',
       '  for (let i = 0; i < 3; i++) {',
@@ -111,8 +114,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('outage', 'An order during an outage', variants.withOutage, {
-    question:
-      'The link goes down just as the app sends an order, and loses all that is sent until it is back. The app waits 120 ms for each “OK”, and repeats the order at most 3 times. Sam remembers IDs. What is the shortest outage that leaves the customer hungry?',
+    situation:
+      'The link goes down just as the app sends an order, and loses all that is sent until it is back. The app waits 120 ms for each “OK”, and repeats the order at most 3 times. Sam remembers IDs.',
+    question: 'What is the shortest outage that leaves the customer hungry?',
     section: 'Exactly once needs both sides',
     hints: ['When does the last copy of the order leave the app?'],
     reason:
@@ -136,8 +140,9 @@ export const quiz = [
     },
   }),
   ask.transfer('confirm-then-save', 'A sensor with gaps', {
-    question:
-      'A sensor repeats each reading, with the same ID, until this server acknowledges it. The server sometimes crashes. What can go wrong?',
+    situation:
+      'A sensor repeats each reading, with the same ID, until this server acknowledges it. The server sometimes crashes.',
+    question: 'What can go wrong?',
     exhibit: exhibit.code('readings.ts', [
       'async function onReading(msg) {',
       '  await acknowledge(msg.id);',
@@ -167,8 +172,9 @@ export const quiz = [
 ];
 
 export const finalQuestion = ask.transfer('stock-scanner', 'A scanner in a warehouse', {
-  question:
-    'A scanner repeats each message, with the same ID, until it is acknowledged. The server sometimes crashes, and then a box can be counted twice. Which change makes every box count exactly once?',
+  situation:
+    'A scanner repeats each message, with the same ID, until it is acknowledged. The server sometimes crashes, and then a box can be counted twice.',
+  question: 'Which change makes every box count exactly once?',
   exhibit: exhibit.code('stock.ts', [
     'const seen = new Set(); // in memory',
     '',

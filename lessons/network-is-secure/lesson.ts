@@ -11,8 +11,9 @@ export const claims = [
 export const quiz = [
   ask.predict('mac-only', 'Hiding an order or protecting it', variants.withAttack('read', 'mac'), {
     replaces: ['readable-order'],
-    question:
-      'Nora’s order has a MAC (a checksum made with a secret key), but isn’t encrypted. Your router has no key. It looks for her card number, and passes the order on unchanged. What happens?',
+    situation:
+      'Nora’s order has a MAC (a checksum made with a secret key), but isn’t encrypted. Your router has no key. It looks for her card number, and passes the order on unchanged.',
+    question: 'What happens?',
     section: 'You need both a MAC and a certificate',
     hints: ['Does a MAC change the text of a message? Does reading a message change it?'],
     reason: 'Encryption hides a message, and a MAC reveals changes. Neither does the other’s job.',
@@ -30,8 +31,9 @@ export const quiz = [
     ],
   }),
   ask.predict('exact-copy', 'A router that copies', variants.withoutIds('copy'), {
-    question:
-      'Nora orders one pizza, with encryption, a MAC and a checked certificate. Sam keeps no IDs or counters. Your router has no key, and sends him the order and an exact copy. How many pizzas does he bake?',
+    situation:
+      'Nora orders one pizza, with encryption, a MAC and a checked certificate. Sam keeps no IDs or counters. Your router has no key, and sends him the order and an exact copy.',
+    question: 'How many pizzas does he bake?',
     section: 'What if the router sends a copy?',
     hints: ['Which of Sam’s checks could give a different result for the copy?'],
     reason:
@@ -84,8 +86,8 @@ export const quiz = [
     ],
   }),
   ask.transfer('who-is-calling', 'A refund service without a login', {
-    question:
-      'An attacker controls another machine on this network, and has stolen no keys. Which change stops the attacker from requesting refunds?',
+    situation: 'An attacker controls another machine on this network, and has stolen no keys.',
+    question: 'Which change stops the attacker from requesting refunds?',
     section: 'Use TLS, and leave its checks on',
     hints: ['The attacker opens a new TLS connection. Who has to prove anything?'],
     reason:
@@ -110,8 +112,9 @@ export const quiz = [
     ],
   }),
   ask.transfer('signed-webhook', 'A webhook with a MAC', {
-    question:
-      'A partner sends payout requests with a message authentication code (MAC). An attacker finds a complete old request in a log, and can reach this endpoint, but has no key. Which change stops the attacker from causing a payout?',
+    situation:
+      'A partner sends payout requests with a message authentication code (MAC). An attacker finds a complete old request in a log, and can reach this endpoint, but has no key.',
+    question: 'Which change stops the attacker from causing a payout?',
     exhibit: exhibit.code('webhook.ts', [
       'function onPayout(request) {',
       '  const code = mac(KEY, request.body);',

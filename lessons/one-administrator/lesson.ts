@@ -24,8 +24,9 @@ const expectOnlyLost = (order: ReturnType<typeof orderArrives>, next: typeof ord
 
 export const quiz = [
   ask.predict('apps-first', 'Orders on their way during a rename', variants.withDeployTimes(6, 5, 5, 5), {
-    question:
-      'Both apps order often, and switch to “deliverTo” at 5 s. Sam reads only “address” until 6 s, then both names for 5 s. Web orders travel 0.7 s, phone orders 1.7 s. Which app loses an address?',
+    situation:
+      'Both apps order often, and switch to “deliverTo” at 5 s. Sam reads only “address” until 6 s, then both names for 5 s. Web orders travel 0.7 s, phone orders 1.7 s.',
+    question: 'Which app loses an address?',
     section: 'The receiver learns both names first',
     hints: [
       'For each app, when can its last old order arrive, and its first new one? What does Sam read then?',
@@ -53,8 +54,9 @@ export const quiz = [
       difference: 'Sam reads both names from 3 s to 6 s',
       variant: variants.withDeployTimes(3, 5, 5, 3),
       changes: ['kitchen-deploys', 'dual-read'],
-      question:
-        'Both apps order often, and switch to “deliverTo” at 5 s. Sam reads both names from 3 s to 6 s, then only “deliverTo”. Web orders travel 0.7 s, phone orders 1.7 s. Which app loses an address?',
+      situation:
+        'Both apps order often, and switch to “deliverTo” at 5 s. Sam reads both names from 3 s to 6 s, then only “deliverTo”. Web orders travel 0.7 s, phone orders 1.7 s.',
+      question: 'Which app loses an address?',
       options: [
         option('neither', 'Neither app', run.counts('lost', 0)),
         option('web', 'Only the web shop', expectOnlyLost(orderArrives('web', 4), orderArrives('phone', 4))),
@@ -67,8 +69,9 @@ export const quiz = [
     },
   }),
   ask.transfer('cents', 'Changing the unit of a field', {
-    question:
-      'Your API replies with `price` in dollars, and you want to use cents. Old phone apps will stay in use for years. They ignore fields that they don’t know. Which reply can you start to send today?',
+    situation:
+      'Your API replies with `price` in dollars, and you want to use cents. Old phone apps will stay in use for years. They ignore fields that they don’t know.',
+    question: 'Which reply can you start to send today?',
     exhibit: exhibit.code('Today’s reply, and the old app', [
       '// server',
       'reply({ price: 12 });',
@@ -93,8 +96,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('slower-phone', 'A phone that never updates', variants.withSlowerPhone, {
-    question:
-      'Only the phone app still sends “address”, once per second. Sam stops reading that name when it hasn’t arrived for 4 s. The phone’s orders take 1.7 s, until its link suddenly gets slower. What is the shortest new delay at which a pizza loses its address?',
+    situation:
+      'Only the phone app still sends “address”, once per second. Sam stops reading that name when it hasn’t arrived for 4 s. The phone’s orders take 1.7 s, until its link suddenly gets slower.',
+    question: 'What is the shortest new delay at which a pizza loses its address?',
     section: 'Silence doesn’t prove that the old name is gone',
     hints: ['How far apart do the last fast order and the first slow order arrive?'],
     reason:
@@ -119,8 +123,9 @@ export const quiz = [
     },
   }),
   ask.transfer('rename-column', 'Renaming a database column', {
-    question:
-      'Servers get new code in a rolling deploy, and users edit their data all the time. Each step is complete before the next begins. What is wrong with this plan?',
+    situation:
+      'Servers get new code in a rolling deploy, and users edit their data all the time. Each step is complete before the next begins.',
+    question: 'What is wrong with this plan?',
     exhibit: exhibit.proposal('Plan: rename the column “phone” to “mobile”', [
       'Step 1: add the column “mobile”.',
       'Step 2: copy “phone” to “mobile” in all rows.',

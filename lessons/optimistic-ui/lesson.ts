@@ -7,8 +7,9 @@ const expectTries = (count: number) => run.has({ type: 'sent', kind: 'order' }, 
 
 export const quiz = [
   ask.predict('lost-refusal', 'A refusal gets lost', variants.firstRejectionLost, {
-    question:
-      'Nora has closed the comments, so the server refuses yours. Only its first answer is lost. Your phone retries after every timeout. What does its label say after 30 s?',
+    situation:
+      'Nora has closed the comments, so the server refuses yours. Only its first answer is lost. Your phone retries after every timeout.',
+    question: 'What does its label say after 30 s?',
     section: 'Only an answer may change the label',
     hints: ['Which answer, if any, reaches your phone?'],
     reason: 'The label shows what your phone knows. Only an answer that arrives can change it.',
@@ -31,8 +32,9 @@ export const quiz = [
     twin: {
       difference: 'your first try is lost, and so is the refusal of the second',
       variant: variants.commentAndRejectionLost,
-      question:
-        'The server refuses new comments. Your first try is lost, and so is the answer to your second. Nothing else is lost. Your phone retries after every timeout. When does it stop saying “sending”?',
+      situation:
+        'The server refuses new comments. Your first try is lost, and so is the answer to your second. Nothing else is lost. Your phone retries after every timeout.',
+      question: 'When does it stop saying “sending”?',
       options: [
         option('first', 'At the first timeout', expectTries(1)),
         option('second', 'When the second try reaches the server', expectTries(2)),
@@ -45,8 +47,9 @@ export const quiz = [
     },
   }),
   ask.transfer('optimistic-rollback', 'Reviewing an optimistic update', {
-    question:
-      '`post` throws on a refusal and on a timeout. The server ignores repeated IDs. Users report duplicate tasks on bad connections. Which change fixes that?',
+    situation:
+      '`post` throws on a refusal and on a timeout. The server ignores repeated IDs. Users report duplicate tasks on bad connections.',
+    question: 'Which change fixes that?',
     exhibit: exhibit.code('add-task.ts', [
       'async function addTask(text) {',
       '  const task = { id: randomUUID(), text };',
@@ -81,8 +84,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('slow-yes', 'A slow answer', variants.withSlowAnswer, {
-    question:
-      'The server posts your comment, and answers “I have it”. Then comments close, and it refuses any retry. Your phone retries 1 s after its first try, and believes the first answer it gets. Other messages take 0.35 s. How long must “I have it” take for the phone to show “refused”?',
+    situation:
+      'The server posts your comment, and answers “I have it”. Then comments close, and it refuses any retry. Your phone retries 1 s after its first try, and believes the first answer it gets. Other messages take 0.35 s.',
+    question: 'How long must “I have it” take for the phone to show “refused”?',
     section: 'The same key must get the same answer',
     hints: ['A timeout doesn’t change the label. When does the answer to the retry arrive?'],
     reason:
@@ -107,8 +111,8 @@ export const quiz = [
     },
   }),
   ask.transfer('discard-pending', 'Discarding a pending message', {
-    question:
-      'A message was sent once, and got no reply. The user presses Discard. What must change, so that the app tells the truth?',
+    situation: 'A message was sent once, and got no reply. The user presses Discard.',
+    question: 'What must change, so that the app tells the truth?',
     exhibit: exhibit.proposal('Proposal: a Discard button', [
       'Unconfirmed messages are grey, and the app keeps retrying them with the same ID.',
       'A new Discard button removes a grey message from the retry queue, and shows “This message wasn’t sent”.',
@@ -133,8 +137,9 @@ export const quiz = [
     ],
   }),
   ask.transfer('two-renames', 'Renaming a file twice', {
-    question:
-      'A user renames a file twice. The app shows each name at once, and retries each change with its own idempotency key. The app ends with “Final”, marked as saved. Which change keeps the server from ending with another name?',
+    situation:
+      'A user renames a file twice. The app shows each name at once, and retries each change with its own idempotency key. The app ends with “Final”, marked as saved.',
+    question: 'Which change keeps the server from ending with another name?',
     exhibit: exhibit.log('Server log', [
       '12:00:03  key 2  name = "Final"  200 OK',
       '12:00:05  key 1  name = "Draft"  200 OK',

@@ -18,8 +18,9 @@ const expectTotals = (paid: number, parcels: number) => numbers({ paid, parcels 
 export const quiz = [
   ask.predict('after-restart', 'A crash after saving an order', variants.savesFirst, {
     pauseBefore: { type: 'delivered', kind: 'order', nth: 2 },
-    question:
-      'A shop without an outbox saves Ben’s order for a lamp, crashes before it tells the warehouse, and restarts. What does Ben have in the end?',
+    situation:
+      'A shop without an outbox saves Ben’s order for a lamp, crashes before it tells the warehouse, and restarts.',
+    question: 'What does Ben have in the end?',
     section: 'A failure can come between two writes',
     hints: [
       'What is on the server’s disk after the crash?',
@@ -52,8 +53,9 @@ export const quiz = [
     ],
   }),
   ask.predict('lost-ship', 'A lost message to the warehouse', variants.messageLost, {
-    question:
-      'The shop’s outbox repeats messages until confirmed. The warehouse doesn’t recognise repeats. The first message for Ann’s order gets lost, and nothing else fails. How many parcels does Ann get?',
+    situation:
+      'The shop’s outbox repeats messages until confirmed. The warehouse doesn’t recognise repeats. The first message for Ann’s order gets lost, and nothing else fails.',
+    question: 'How many parcels does Ann get?',
     pauseBefore: { type: 'dropped' },
     section: 'Save the message with the data',
     isScale: true,
@@ -78,8 +80,9 @@ export const quiz = [
       difference: 'two confirmations get lost as well',
       variant: variants.messageAndAnswersLost,
       changes: ['script', 'workload'],
-      question:
-        'The shop’s outbox repeats messages until confirmed. The warehouse doesn’t recognise repeats. Ann’s first message gets lost, and so do the first two confirmations. How many parcels does she get?',
+      situation:
+        'The shop’s outbox repeats messages until confirmed. The warehouse doesn’t recognise repeats. Ann’s first message gets lost, and so do the first two confirmations.',
+      question: 'How many parcels does she get?',
       isScale: true,
       options: [
         option('none', 'None', expectTotals(1, 0)),
@@ -93,8 +96,9 @@ export const quiz = [
     },
   }),
   ask.transfer('refund-email', 'A refund without its email', {
-    question:
-      'A few customers get their refund, but never the email about it. The logs show no error, and it happens mostly during deploys. Which change makes sure that every refund gets its email?',
+    situation:
+      'A few customers get their refund, but never the email about it. The logs show no error, and it happens mostly during deploys.',
+    question: 'Which change makes sure that every refund gets its email?',
     exhibit: exhibit.code('refund.ts', [
       'await db.transaction((tx) =>',
       '  tx.saveRefund(order));',
@@ -120,8 +124,9 @@ export const quiz = [
     ],
   }),
   ask.transfer('relay-order', 'Reviewing an outbox relay', {
-    question:
-      'Each database call commits at once. `publish` returns when the broker has stored the message. Receivers ignore repeats. Which change makes sure that no message is lost if the relay crashes?',
+    situation:
+      'Each database call commits at once. `publish` returns when the broker has stored the message. Receivers ignore repeats.',
+    question: 'Which change makes sure that no message is lost if the relay crashes?',
     exhibit: exhibit.code('relay.ts', [
       'for (const row of await outbox.unsent()) {',
       '  await outbox.markSent(row.id);',
@@ -148,8 +153,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('losses-in-a-row', 'Several lost messages', variants.withAnnsLosses, {
-    question:
-      'An outbox sends Ann’s order #1 every 0.5 s until it is confirmed. Ben’s #2 leaves 1.2 s after her first try, and arrives. The warehouse keeps only its highest number, and treats lower ones as repeats. How many of Ann’s tries must get lost for her to get no lamp?',
+    situation:
+      'An outbox sends Ann’s order #1 every 0.5 s until it is confirmed. Ben’s #2 leaves 1.2 s after her first try, and arrives. The warehouse keeps only its highest number, and treats lower ones as repeats.',
+    question: 'How many of Ann’s tries must get lost for her to get no lamp?',
     scene: 'two-parcels',
     section: 'Retries change the order of messages',
     hints: ['How many of Ann’s tries leave before Ben’s message?'],
@@ -199,8 +205,9 @@ export const quiz = [
 ];
 
 export const finalQuestion = ask.transfer('cancel-plan', 'Cancelling a subscription', {
-  question:
-    'A relay sends every row of the outbox until it is confirmed. The plan is cancelled, but this process crashes before it finishes, and isn’t called again. Which messages can be lost for ever?',
+  situation:
+    'A relay sends every row of the outbox until it is confirmed. The plan is cancelled, but this process crashes before it finishes, and isn’t called again.',
+  question: 'Which messages can be lost for ever?',
   exhibit: exhibit.code('cancel-plan.ts', [
     'await db.transaction(async (tx) => {',
     '  await tx.plans.cancel(id);',

@@ -21,8 +21,9 @@ function judgeQuorums(read: number, write: number, because: string) {
 
 export const quiz = [
   ask.predict('slow-copy', 'A slow replica', variants.withQuorumsAndSlowLink(3, 1), {
-    question:
-      'Leo’s write waits for all three replicas. From Singapore, Dublin is 90 ms away and New York 400 ms. Just after “saved”, Ann in New York reads only her nearest replica. What happens?',
+    situation:
+      'Leo’s write waits for all three replicas. From Singapore, Dublin is 90 ms away and New York 400 ms. Just after “saved”, Ann in New York reads only her nearest replica.',
+    question: 'What happens?',
     section: 'You choose who waits',
     hints: ['Which replica’s answer completes the quorum, and how long is the way there and back?'],
     reason:
@@ -63,8 +64,9 @@ export const quiz = [
       difference: 'the write waits for one replica, and the read for all three',
       variant: variants.withQuorumsAndSlowLink(1, 3),
       changes: ['read-quorum', 'write-quorum'],
-      question:
-        'Leo’s write waits only for Singapore. Just after “saved”, Ann reads, and waits for all three replicas. From her replica, New York, Dublin is 40 ms away and Singapore 400 ms. What does she get?',
+      situation:
+        'Leo’s write waits only for Singapore. Just after “saved”, Ann reads, and waits for all three replicas. From her replica, New York, Dublin is 40 ms away and Singapore 400 ms.',
+      question: 'What does she get?',
       pauseBefore: { type: 'delivered', kind: 'read' },
       options: [
         option(
@@ -86,8 +88,8 @@ export const quiz = [
     },
   }),
   ask.transfer('fast-and-fresh', 'Fast and fresh on two continents', {
-    question:
-      'A colleague asks you to review this proposal. Suppose that the link never fails. Does the proposal work?',
+    situation: 'A colleague asks you to review this proposal. Suppose that the link never fails.',
+    question: 'Does the proposal work?',
     exhibit: exhibit.proposal('Proposal: stock levels in two regions', [
       'Frankfurt and Sydney each keep a copy of the stock. A message between them takes 140 ms.',
       'Both regions will answer reads and writes within 10 ms. Every read will see all writes that finished before it started, in either region.',
@@ -113,8 +115,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('lucky-read', 'Two replicas for writes, one for reads', variants.withDelayToNewYork, {
-    question:
-      'Singapore confirms Leo’s write once one other city has replied “stored”. Dublin is 90 ms away, one way. Ann’s read reaches New York 40 ms after that confirmation, and uses only that replica. What is the shortest delay from Singapore to New York at which she gets the old price?',
+    situation:
+      'Singapore confirms Leo’s write once one other city has replied “stored”. Dublin is 90 ms away, one way. Ann’s read reaches New York 40 ms after that confirmation, and uses only that replica.',
+    question: 'What is the shortest delay from Singapore to New York at which she gets the old price?',
     section: 'A read is fresh if its quorum overlaps the write’s',
     hints: [
       'The new price leaves for both cities at the same moment. How long does Singapore wait before it confirms?',
@@ -172,8 +175,9 @@ export const quiz = [
     ],
   }),
   ask.transfer('legal-quorums', 'Quorums for six replicas', {
-    question:
-      'There are six replicas. Every read must see the latest write, and two writes must never get the same version. Which quorum sizes guarantee both?',
+    situation:
+      'There are six replicas. Every read must see the latest write, and two writes must never get the same version.',
+    question: 'Which quorum sizes guarantee both?',
     section: 'A read is fresh if its quorum overlaps the write’s',
     hints: ['Can a read miss a write’s replicas? Can one write miss another’s?'],
     reason:

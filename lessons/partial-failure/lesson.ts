@@ -20,8 +20,9 @@ export const claims = [
 
 export const quiz = [
   ask.predict('bet', 'A crash that doesn’t last', variants.quickRestart, {
-    question:
-      'The monitor asks every 0.5 s, and declares a server dead after 4 missed answers in a row. Server A crashes, and is back in 1 s. B pauses for 4 s. C is cut off for 1 s. Which are ever declared dead?',
+    situation:
+      'The monitor asks every 0.5 s, and declares a server dead after 4 missed answers in a row. Server A crashes, and is back in 1 s. B pauses for 4 s. C is cut off for 1 s.',
+    question: 'Which are ever declared dead?',
     pauseBefore: { type: 'crashed' },
     section: 'Tune the monitor',
     hints: [
@@ -52,8 +53,9 @@ export const quiz = [
       difference: 'A needs 3 s to restart, and the limit is 10 missed answers',
       variant: { knobs: { down: 3, unplugged: 1, limit: 10 } },
       changes: ['down', 'limit'],
-      question:
-        'The monitor asks every 0.5 s, and declares a server dead after 10 missed answers in a row. Server A crashes, and is back in 3 s. B pauses for 4 s. C is cut off for 1 s. Which are ever declared dead?',
+      situation:
+        'The monitor asks every 0.5 s, and declares a server dead after 10 missed answers in a row. Server A crashes, and is back in 3 s. B pauses for 4 s. C is cut off for 1 s.',
+      question: 'Which are ever declared dead?',
       options: [
         option('none', 'None of them', expectDeclaredDead()),
         option('only-a', 'Only A', expectDeclaredDead('A')),
@@ -66,8 +68,9 @@ export const quiz = [
     },
   }),
   ask.transfer('shared-health-check', 'Reviewing a health check', {
-    question:
-      'Twenty servers share one database. A monitor calls this handler every 5 s, and restarts a server after three errors in a row. Queries fail for 30 s during a database failover. What happens?',
+    situation:
+      'Twenty servers share one database. A monitor calls this handler every 5 s, and restarts a server after three errors in a row. Queries fail for 30 s during a database failover.',
+    question: 'What happens?',
     exhibit: exhibit.code('health.ts', [
       "app.get('/health', async (req, res) => {",
       '  try {',
@@ -98,8 +101,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('slow-answers', 'A slow link to a healthy server', variants.withDelayToB, {
-    question:
-      'The monitor asks every 0.7 s, and an answer counts only if it arrives before the next question is sent. After 4 misses in a row, a server is declared dead. Nothing crashes or gets lost. What is the smallest one-way delay at which server B is declared dead?',
+    situation:
+      'The monitor asks every 0.7 s, and an answer counts only if it arrives before the next question is sent. After 4 misses in a row, a server is declared dead. Nothing crashes or gets lost.',
+    question: 'What is the smallest one-way delay at which server B is declared dead?',
     replaces: ['failure-class'],
     section: 'Silence doesn’t say why',
     hints: ['If one answer is too late on this link, what happens to the next one?'],
@@ -125,8 +129,9 @@ export const quiz = [
     },
   }),
   ask.transfer('silent-worker', 'Reading a monitor’s log', {
-    question:
-      'You are on call, and this log is all you know. The export must never run twice at the same time. What should you do before you start it on another machine?',
+    situation:
+      'You are on call, and this log is all you know. The export must never run twice at the same time.',
+    question: 'What should you do before you start it on another machine?',
     exhibit: exhibit.log('monitor.log', [
       '02:10:00 worker-3 started export',
       '02:10:05 worker-3 heartbeat ok',
@@ -156,8 +161,9 @@ export const quiz = [
     ],
   }),
   ask.predict('worst-case', 'The slowest detection', variants.crashedAt(701), {
-    question:
-      'The monitor asks every 0.5 s, and waits 0.4 s for each answer. Messages take 0.1 s each way. B crashes just after sending an answer. How long after the crash has the monitor missed 4 answers?',
+    situation:
+      'The monitor asks every 0.5 s, and waits 0.4 s for each answer. Messages take 0.1 s each way. B crashes just after sending an answer.',
+    question: 'How long after the crash has the monitor missed 4 answers?',
     pauseBefore: { type: 'crashed' },
     section: 'Tune the monitor',
     hints: [
@@ -220,8 +226,8 @@ export const quiz = [
 ];
 
 export const finalQuestion = ask.transfer('shared-disk', 'Moving a disk to a standby', {
-  question:
-    'Two servers that write to this disk at the same time would corrupt it. Which step, added before step 2, makes the plan safe?',
+  situation: 'Two servers that write to this disk at the same time would corrupt it.',
+  question: 'Which step, added before step 2, makes the plan safe?',
   exhibit: exhibit.proposal('Runbook: the file server is silent', [
     '1. Wait until the file server has missed its heartbeats for 60 s.',
     '2. Let the standby server write to the same network disk.',

@@ -25,8 +25,9 @@ const s1AcceptsBob = { type: 'persisted', node: 'S1', key: 'accepted', contains:
 
 export const quiz = [
   ask.predict('second-booking', 'A second booking', variants.withoutPrepare, {
-    question:
-      'The acceptors have accepted “Ann” in ballot #1. Without a prepare phase, Bob’s server sends “Bob” in ballot #2. What will Bob be told?',
+    situation:
+      'The acceptors have accepted “Ann” in ballot #1. Without a prepare phase, Bob’s server sends “Bob” in ballot #2.',
+    question: 'What will Bob be told?',
     pauseBefore: { type: 'invoked', node: 'bob' },
     section: 'An answer can go out of date',
     hints: ['Which ballots does an acceptor reject?'],
@@ -49,8 +50,9 @@ export const quiz = [
       difference: 'Bob prepares, but misses the only acceptor that has “Ann”',
       variant: variants.unseenValue,
       changes: ['prepare', 'crashes', 'script'],
-      question:
-        'Only S1 has accepted “Ann” in ballot #1, and her server has crashed. Bob’s prepare #2 reaches only S2 and S3. No other message is lost. What happens next?',
+      situation:
+        'Only S1 has accepted “Ann” in ballot #1, and her server has crashed. Bob’s prepare #2 reaches only S2 and S3. No other message is lost.',
+      question: 'What happens next?',
       options: [
         option(
           'keeps',
@@ -67,8 +69,9 @@ export const quiz = [
     },
   }),
   ask.breakingPoint('early-prepare', 'A name on its way', variants.withBobsPrepare, {
-    question:
-      'In Paxos, Ann sends accept #1, and crashes. It reaches S1 at 250 ms, S2 at 450 ms and S3 at 650 ms. Bob can reach only S1 and S3, and his prepare #2 reaches both at the same time. What is the latest arrival that gets Bob the seat?',
+    situation:
+      'In Paxos, Ann sends accept #1, and crashes. It reaches S1 at 250 ms, S2 at 450 ms and S3 at 650 ms. Bob can reach only S1 and S3, and his prepare #2 reaches both at the same time.',
+    question: 'What is the latest arrival that gets Bob the seat?',
     section: 'Accepted isn’t chosen',
     hints: ['What do S1 and S3 report? Can Bob tell whether a reported name is chosen?'],
     reason:
@@ -94,8 +97,9 @@ export const quiz = [
     },
   }),
   ask.transfer('choose-value', 'Choosing the value to propose', {
-    question:
-      'There are five acceptors. Carol’s server wants the seat for her, and has these three promises for ballot #9. Which value should it send in its accept now?',
+    situation:
+      'There are five acceptors. Carol’s server wants the seat for her, and has these three promises for ballot #9.',
+    question: 'Which value should it send in its accept now?',
     exhibit: exhibit.log('Replies to prepare #9', [
       'S1  promise, accepted “Ann” in #7',
       'S2  promise, accepted “Bob” in #8',

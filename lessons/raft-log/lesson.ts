@@ -29,8 +29,9 @@ const erasesPizza = ['S3', 'S5'].map((node) =>
 
 export const quiz = [
   ask.predict('three-down', 'Several servers crash', variants.threeDown, {
-    question:
-      'S1, S2 and S3 have committed “pizza”. S4 and S5 missed it while their links were cut. S1, S2 and S3 are about to crash, and will stay down. What does Bob get when he reads?',
+    situation:
+      'S1, S2 and S3 have committed “pizza”. S4 and S5 missed it while their links were cut. S1, S2 and S3 are about to crash, and will stay down.',
+    question: 'What does Bob get when he reads?',
     section: 'A read needs a majority too',
     hints: ['Only a leader answers. How many running servers does it take to elect one?'],
     reason:
@@ -55,8 +56,9 @@ export const quiz = [
     twin: {
       difference: 'S1, S2 and S4 crash, and S4 comes back',
       variant: variants.majorityReturns,
-      question:
-        'S1, S2 and S3 have committed “pizza”. S4 and S5 missed it while their links were cut. S1, S2 and S4 are about to crash. Bob asks S3, and keeps trying. Soon after, S4 restarts. What does Bob get?',
+      situation:
+        'S1, S2 and S3 have committed “pizza”. S4 and S5 missed it while their links were cut. S1, S2 and S4 are about to crash. Bob asks S3, and keeps trying. Soon after, S4 restarts.',
+      question: 'What does Bob get?',
       options: [
         option('at-once', '“pizza”, before S4 is back', [
           run.returns('bob-reads', 'pizza'),
@@ -75,8 +77,8 @@ export const quiz = [
     },
   }),
   ask.transfer('next-leader', 'Who can lead next', {
-    question:
-      'S1 led this Raft cluster of five servers in term 2, and has crashed. It stays down. Which servers could win the next election?',
+    situation: 'S1 led this Raft cluster of five servers in term 2, and has crashed. It stays down.',
+    question: 'Which servers could win the next election?',
     section: 'A voter refuses an older log',
     hints: [
       'A server refuses a candidate whose log is older than its own. Count each candidate’s possible votes.',
@@ -105,8 +107,9 @@ export const quiz = [
   }),
   ask.transfer('early-answer', 'Reviewing a commit rule', {
     replaces: ['commit-rule', 'local-reads'],
-    question:
-      'To answer sooner, the leader of five Raft servers runs this code. Elections follow the usual rules. Can a “saved” write be lost if only the leader crashes?',
+    situation:
+      'To answer sooner, the leader of five Raft servers runs this code. Elections follow the usual rules.',
+    question: 'Can a “saved” write be lost if only the leader crashes?',
     exhibit: exhibit.code('write.ts', [
       'await log.appendToDisk(entry);',
       'const copies = followers.map(',

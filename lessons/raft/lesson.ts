@@ -33,8 +33,9 @@ const leavesTerm = (node: 'S1' | 'S2') =>
 export const quiz = [
   ask.predict('follower-returns', 'A follower comes back', variants.followerReturns, {
     replaces: ['survivor'],
-    question:
-      'S1 leads term 1, and S2 follows it. S3 is cut off, and has reached a higher term without winning. The cut is about to end. What does S1 do when it hears from S3?',
+    situation:
+      'S1 leads term 1, and S2 follows it. S3 is cut off, and has reached a higher term without winning. The cut is about to end.',
+    question: 'What does S1 do when it hears from S3?',
     section: 'An old leader steps down when it sees a higher term',
     hints: ['Every message carries its sender’s term. Compare the terms of S1 and S3.'],
     reason: 'Any higher term makes a leader step down, even if no server has won that term.',
@@ -57,8 +58,9 @@ export const quiz = [
     twin: {
       difference: 'S3 can reach only S2',
       variant: variants.followerReachesS2,
-      question:
-        'S1 leads term 1, and S2 follows it. S3 is cut off, and has reached a higher term without winning. Only its link to S2 will be repaired. What happens to S1 and S2?',
+      situation:
+        'S1 leads term 1, and S2 follows it. S3 is cut off, and has reached a higher term without winning. Only its link to S2 will be repaired.',
+      question: 'What happens to S1 and S2?',
       options: [
         option('neither', 'Both stay in term 1', [keepsTerm('S1'), keepsTerm('S2')]),
         option('follower', 'Only S2 leaves term 1', [keepsTerm('S1'), leavesTerm('S2')]),
@@ -70,8 +72,8 @@ export const quiz = [
     },
   }),
   ask.transfer('two-sites', 'Placing Raft servers', {
-    question:
-      'This Raft cluster must keep accepting writes, without an operator, if any one site is lost. Which layout does that?',
+    situation: 'This Raft cluster must keep accepting writes, without an operator, if any one site is lost.',
+    question: 'Which layout does that?',
     exhibit: exhibit.config('cluster.yaml', [
       "# today's layout; all members vote",
       'members:',
@@ -100,8 +102,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('head-start', 'A head start in an election', variants.withFollowersApart, {
-    question:
-      'S1 wins term 1, crashes, and stays down. S2’s election timeout ends 455 ms before S3’s. A candidate waits at least 1 s for votes. What is the smallest one-way delay between S2 and S3 that splits the vote in term 2?',
+    situation:
+      'S1 wins term 1, crashes, and stays down. S2’s election timeout ends 455 ms before S3’s. A candidate waits at least 1 s for votes.',
+    question: 'What is the smallest one-way delay between S2 and S3 that splits the vote in term 2?',
     section: 'Timeouts decide how soon you get a leader',
     hints: ['What must reach S3 before its own timeout ends? Does S3’s answer have to arrive by then too?'],
     reason:
@@ -129,8 +132,8 @@ export const quiz = [
     },
   }),
   ask.transfer('leader-only-job', 'A job that only the leader runs', {
-    question:
-      'Every server runs this code once a minute. `isLeader` returns the server’s own Raft role. Can two servers send the invoices at the same time?',
+    situation: 'Every server runs this code once a minute. `isLeader` returns the server’s own Raft role.',
+    question: 'Can two servers send the invoices at the same time?',
     exhibit: exhibit.code('invoices.ts', ['if (raft.isLeader()) {', '  await mailer.sendInvoices();', '}']),
     section: 'An old leader steps down when it sees a higher term',
     hints: ['When does a leader that is cut off learn that it has been replaced?'],

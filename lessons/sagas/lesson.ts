@@ -27,8 +27,9 @@ const expectTrip = (answer: string | null, ...bookedServices: string[]) =>
 
 export const quiz = [
   ask.predict('crash-without-log', 'A site without a log', variants.crashAfterFlight, {
-    question:
-      'The site books a flight, then a hotel. Neither is full. The site keeps no log, and crashes just before the airline’s “booked” reaches it. It restarts. What is booked in the end?',
+    situation:
+      'The site books a flight, then a hotel. Neither is full. The site keeps no log, and crashes just before the airline’s “booked” reaches it. It restarts.',
+    question: 'What is booked in the end?',
     pauseBefore: { type: 'crashed' },
     section: 'The site needs a log',
     isScale: true,
@@ -54,8 +55,9 @@ export const quiz = [
       difference: 'the hotel is full, and the site crashes just before it hears that',
       variant: variants.crashBeforeRefusal,
       changes: ['hotel-full', 'script'],
-      question:
-        'The site has booked Nora’s flight, but the hotel is full. The site keeps no log, and crashes just before the hotel’s refusal reaches it. It restarts. What does Nora have in the end?',
+      situation:
+        'The site has booked Nora’s flight, but the hotel is full. The site keeps no log, and crashes just before the hotel’s refusal reaches it. It restarts.',
+      question: 'What does Nora have in the end?',
       options: [
         option('rolled-back', 'No flight, and no answer', expectTrip(null)),
         option('resumed', 'No flight, and the answer “cancelled”', expectTrip('cancelled')),
@@ -68,8 +70,8 @@ export const quiz = [
     },
   }),
   ask.transfer('step-order', 'Ordering the steps of a saga', {
-    question:
-      'Any of these steps can be refused. The saga then compensates the finished steps. Which change lets it undo every failed order?',
+    situation: 'Any of these steps can be refused. The saga then compensates the finished steps.',
+    question: 'Which change lets it undo every failed order?',
     exhibit: exhibit.config('gift-card-saga.yaml', [
       'steps:',
       '  - do: reserve_code',
@@ -98,8 +100,9 @@ export const quiz = [
     ],
   }),
   ask.transfer('release-handler', 'Reviewing a compensation', {
-    question:
-      'A saga calls `release` if `reserve` times out or a later step fails. It repeats `release` until it is confirmed. Each handler runs atomically, and messages can be late. What can go wrong?',
+    situation:
+      'A saga calls `release` if `reserve` times out or a later step fails. It repeats `release` until it is confirmed. Each handler runs atomically, and messages can be late.',
+    question: 'What can go wrong?',
     exhibit: exhibit.code('stock.ts', [
       'function reserve(orderId, count) {',
       '  if (holds.has(orderId)) return;',
@@ -130,8 +133,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('slow-booking', 'A slow request for a flight', variants.withSlowBooking, {
-    question:
-      'A site books a flight, then a hotel. After 1.4 s without an answer, it sends one “cancel”. The airline cancels what it finds, and keeps no tombstones. Other messages take 0.35 s. How long must “book” take to reach the airline for Nora to keep only a flight?',
+    situation:
+      'A site books a flight, then a hotel. After 1.4 s without an answer, it sends one “cancel”. The airline cancels what it finds, and keeps no tombstones. Other messages take 0.35 s.',
+    question: 'How long must “book” take to reach the airline for Nora to keep only a flight?',
     section: 'An undo can overtake what it undoes',
     hints: ['A timeout alone does no harm. Which message must reach the airline first?'],
     reason:

@@ -8,8 +8,9 @@ const expectWinner = (name: 'Ann' | 'Ben') =>
 
 export const quiz = [
   ask.predict('no-sequencer-in-reach', 'A city without the sequencer', variants.lisbonSequencerCutOff, {
-    question:
-      'Lisbon, the sequencer, numbers the buzzes. The link is down, and stays down. Ann presses in Oslo, and then Ben in Lisbon. Lost messages are sent again. What does Oslo’s screen show in the end?',
+    situation:
+      'Lisbon, the sequencer, numbers the buzzes. The link is down, and stays down. Ann presses in Oslo, and then Ben in Lisbon. Lost messages are sent again.',
+    question: 'What does Oslo’s screen show in the end?',
     pauseBefore: { type: 'invoked', op: 'ann-buzzes' },
     section: 'One counter gives one order',
     hints: ['What does a buzz need before a screen may show it?'],
@@ -34,8 +35,9 @@ export const quiz = [
       difference: 'Oslo is the sequencer, and the link fails later',
       variant: variants.secondNumberLost,
       changes: ['order', 'script'],
-      question:
-        'Ben presses in Lisbon while its screen is empty. Oslo, the sequencer, gives Ann number 1 and Ben number 2. After number 1, no message reaches Lisbon. What does Lisbon’s screen show in the end?',
+      situation:
+        'Ben presses in Lisbon while its screen is empty. Oslo, the sequencer, gives Ann number 1 and Ben number 2. After number 1, no message reaches Lisbon.',
+      question: 'What does Lisbon’s screen show in the end?',
       options: [
         option('ben-ann', 'Ben, then Ann', variants.expectShownFirst('Lisbon', 'Ben')),
         option('ann-ben', 'Ann, then Ben', variants.expectShownFirst('Lisbon', 'Ann')),
@@ -51,8 +53,9 @@ export const quiz = [
     },
   }),
   ask.transfer('sequence-gap', 'A gap in the sequence numbers', {
-    question:
-      'A sequencer gives all changes sequence numbers. This replica has applied changes 1 to 40, and 41 is delayed. What should it do with 42, so that all replicas go through the same states?',
+    situation:
+      'A sequencer gives all changes sequence numbers. This replica has applied changes 1 to 40, and 41 is delayed.',
+    question: 'What should it do with 42, so that all replicas go through the same states?',
     exhibit: exhibit.log('replica.log', [
       'applied  39: set limit = 100',
       'applied  40: set owner = "kim"',
@@ -78,8 +81,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('head-start', 'A head start far from the sequencer', variants.withLisbonDelay, {
-    question:
-      'Lisbon is the sequencer. Ann presses in Oslo, and Ben 95 ms later in Lisbon. Oslo shows Ann’s buzz only when its number has come back. What is the smallest one-way delay at which Ann loses?',
+    situation:
+      'Lisbon is the sequencer. Ann presses in Oslo, and Ben 95 ms later in Lisbon. Oslo shows Ann’s buzz only when its number has come back.',
+    question: 'What is the smallest one-way delay at which Ann loses?',
     section: 'One counter gives one order',
     hints: ['Where is the order decided, and at which moment?'],
     reason:

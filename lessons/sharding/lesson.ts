@@ -17,8 +17,9 @@ const shardedByTime = variants.withoutResize({ params: { shardKey: 'time' } });
 
 export const quiz = [
   ask.predict('neighbours', 'The hot key’s neighbours', variants.withoutResize(variants.viral), {
-    question:
-      'Video ★ is about to get 60 comments per second, and its shard can write 50. Four quiet videos on the same shard will add 13 more. Which comments are rejected?',
+    situation:
+      'Video ★ is about to get 60 comments per second, and its shard can write 50. Four quiet videos on the same shard will add 13 more.',
+    question: 'Which comments are rejected?',
     scene: 'compact shards',
     chart,
     pauseBefore: { type: 'sent', kind: 'comment', nth: 70 },
@@ -45,8 +46,9 @@ export const quiz = [
     twin: {
       difference: 'the viral video alone would fit on its shard',
       variant: variants.withoutResize({ knobs: { hot: 40 } }),
-      question:
-        'Three shards can each write 50 comments per second. Each has four quiet videos, which together get 20. One also has a viral video, which gets 40. How many quiet videos are safe from rejections?',
+      situation:
+        'Three shards can each write 50 comments per second. Each has four quiet videos, which together get 20. One also has a viral video, which gets 40.',
+      question: 'How many quiet videos are safe from rejections?',
       isScale: true,
       options: [
         option('zero', 'None of the 12', numbers({ rejectingShards: 3 })),
@@ -60,8 +62,8 @@ export const quiz = [
   }),
   ask.transfer('choose-key', 'Choosing a shard key', {
     replaces: ['move-plan'],
-    question:
-      'You spread the positions of delivery vans over eight shards. Which shard key spreads the writes evenly, and lets the main query ask only one shard?',
+    situation: 'You spread the positions of delivery vans over eight shards.',
+    question: 'Which shard key spreads the writes evenly, and lets the main query ask only one shard?',
     exhibit: exhibit.proposal('Design note: van positions', [
       'Each of 40,000 vans writes a row every second. A van stays in its city, and half of the vans are in London.',
       'The main query shows the route of one van on one day.',
@@ -85,8 +87,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('four-shards', 'Four shards and a viral video', variants.withFourShards, {
-    question:
-      'Four shards can each write 50 comments per second, and together they get 100. Video ★, which has one key, is about to get a share of those. The rest stay evenly spread over all four shards. What is the smallest share at which comments are rejected, sooner or later?',
+    situation:
+      'Four shards can each write 50 comments per second, and together they get 100. Video ★, which has one key, is about to get a share of those. The rest stay evenly spread over all four shards.',
+    question: 'What is the smallest share at which comments are rejected, sooner or later?',
     scene: 'compact shards',
     chart,
     section: 'Sharding spreads keys, not load',
@@ -112,8 +115,8 @@ export const quiz = [
     },
   }),
   ask.transfer('fifth-database', 'Adding a fifth database', {
-    question:
-      'The four databases hold your users’ data. You deploy this change, and move no rows. For how many existing users does the app now look in the wrong database?',
+    situation: 'The four databases hold your users’ data. You deploy this change, and move no rows.',
+    question: 'For how many existing users does the app now look in the wrong database?',
     exhibit: exhibit.code('shards.diff', [
       '-const dbs = [db0, db1, db2, db3];',
       '+const dbs = [db0, db1, db2, db3, db4];',
@@ -138,8 +141,8 @@ export const quiz = [
     ],
   }),
   ask.transfer('big-tenant', 'One shard at its limit', {
-    question:
-      'Orders are sharded by a hash of `tenant_id`. Shard 2 can’t keep up with its writes. Which change brings it well under its limit?',
+    situation: 'Orders are sharded by a hash of `tenant_id`. Shard 2 can’t keep up with its writes.',
+    question: 'Which change brings it well under its limit?',
     exhibit: exhibit.log('Writes per second, limit 5,000 per shard', [
       'shard 0     900',
       'shard 1   1,100',

@@ -8,8 +8,9 @@ const cemIsAnswered = { type: 'completed', op: 'cem-looks', outcome: 'ok' } as c
 
 export const quiz = [
   ask.predict('read-during-cut', 'A read during a partition', variants.sequentialCutOff, {
-    question:
-      'The chat is sequentially consistent: Bob’s server numbers every write. Reads don’t go through it. Cem’s server is cut off. Ann and Bob write, and later Cem reads. What does he get?',
+    situation:
+      'The chat is sequentially consistent: Bob’s server numbers every write. Reads don’t go through it. Cem’s server is cut off. Ann and Bob write, and later Cem reads.',
+    question: 'What does he get?',
     pauseBefore: { type: 'invoked', op: 'cem-looks' },
     section: 'Choose a model for the chat',
     hints: ['Does this model allow a stale read? If not, what must Cem’s server do before it answers?'],
@@ -32,8 +33,9 @@ export const quiz = [
     twin: {
       difference: 'Bob’s server is cut off instead',
       variant: variants.sequencerCutOff,
-      question:
-        'The chat is sequentially consistent, and Bob’s server numbers the messages. That server is cut off from the others. Ann and Bob write, and later Cem reads. Do Ann and Cem get an answer?',
+      situation:
+        'The chat is sequentially consistent, and Bob’s server numbers the messages. That server is cut off from the others. Ann and Bob write, and later Cem reads.',
+      question: 'Do Ann and Cem get an answer?',
       pauseBefore: { type: 'invoked', op: 'ann-writes' },
       options: [
         option('both', 'Both Ann and Cem', [run.has(annIsAnswered), run.has(cemIsAnswered)]),
@@ -47,8 +49,9 @@ export const quiz = [
     },
   }),
   ask.transfer('crossed-notes', 'Two writers read the note', {
-    question:
-      'A shared note starts empty, and each write replaces its text. Each operation ends before the next starts. What is the strongest model that allows this history?',
+    situation:
+      'A shared note starts empty, and each write replaces its text. Each operation ends before the next starts.',
+    question: 'What is the strongest model that allows this history?',
     exhibit: exhibit.log('All operations, in real order', [
       'Ann writes "Pizza?"',
       'Bob writes "Sushi?"',
@@ -79,8 +82,9 @@ export const quiz = [
     ],
   }),
   ask.transfer('last-coupon', 'A coupon that is used twice', {
-    question:
-      'The store is linearizable, and no call fails. Now and then, two customers both get the discount from a coupon that is valid once. Which change fixes it?',
+    situation:
+      'The store is linearizable, and no call fails. Now and then, two customers both get the discount from a coupon that is valid once.',
+    question: 'Which change fixes it?',
     exhibit: exhibit.code('coupon.ts', [
       'const coupon = await store.get(code);',
       'if (coupon.used) return reject();',
@@ -107,8 +111,9 @@ export const quiz = [
     ],
   }),
   ask.transfer('empty-note', 'A note that is still empty', {
-    question:
-      'A shared note starts empty, and each write replaces its text. Each operation ends before the next starts. What is the strongest model that allows this history?',
+    situation:
+      'A shared note starts empty, and each write replaces its text. Each operation ends before the next starts.',
+    question: 'What is the strongest model that allows this history?',
     exhibit: exhibit.log('All operations, in real order', [
       'Ann writes "Pizza?"',
       'Bob reads  "Pizza?"',
@@ -133,8 +138,8 @@ export const quiz = [
     ],
   }),
   ask.transfer('offline-comments', 'A model for comments in two regions', {
-    question:
-      'Users always stay with the server in their own region. Which model meets all three requirements?',
+    situation: 'Users always stay with the server in their own region.',
+    question: 'Which model meets all three requirements?',
     exhibit: exhibit.proposal('Requirements: comments on documents', [
       'Both regions accept and show new comments, even while the link between them is down.',
       'A reply is never shown without the comment that it replies to.',
@@ -160,8 +165,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('far-from-sequencer', 'A reader far from the sequencer', variants.withSequencerDelay, {
-    question:
-      'The chat is sequentially consistent: Bob’s server numbers each message, and sends it on. Ann writes “Pizza?” at 15 ms, and her server is 30 ms from both others. Cem reads his server’s copy at 80 ms. What is the smallest Bob-to-Cem delay at which his read is stale?',
+    situation:
+      'The chat is sequentially consistent: Bob’s server numbers each message, and sends it on. Ann writes “Pizza?” at 15 ms, and her server is 30 ms from both others. Cem reads his server’s copy at 80 ms.',
+    question: 'What is the smallest Bob-to-Cem delay at which his read is stale?',
     section: 'Agreeing on one order means waiting',
     hints: ['Which way does “Pizza?” take to Cem’s server? Does his read wait for it?'],
     reason:

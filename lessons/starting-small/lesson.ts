@@ -11,8 +11,9 @@ const expectStoppedBy = (lostMessages: number) => [
 
 export const quiz = [
   ask.predict('losses-to-stop', 'A shop without patterns', variants.noSafeguards, {
-    question:
-      'The shop has four workers and no timeouts. Twice, for 5 s, the link to Payments loses one message in five. How many lost messages stop the shop?',
+    situation:
+      'The shop has four workers and no timeouts. Twice, for 5 s, the link to Payments loses one message in five.',
+    question: 'How many lost messages stop the shop?',
     pauseBefore: { type: 'command' },
     section: 'Without a timeout, a short fault never ends',
     isScale: true,
@@ -34,8 +35,9 @@ export const quiz = [
   }),
   ask.transfer('first-call', 'Choosing the first call to fix', {
     replaces: ['incident-action'],
-    question:
-      'A concert site makes these four calls, each with a timeout. You have time to improve one of them. Which comes first?',
+    situation:
+      'A concert site makes these four calls, each with a timeout. You have time to improve one of them.',
+    question: 'Which comes first?',
     exhibit: exhibit.log('Calls that failed last week', [
       'CALL          FAILED  REACTION',
       'load photos    9.0 %  shows no photo',
@@ -63,8 +65,9 @@ export const quiz = [
     ],
   }),
   ask.predict('impatient-customers', 'Customers on a train', variants.slowPhonesNoSafeguards, {
-    question:
-      'On a train, messages sometimes take 2.5 s, so a few customers tap “Buy” again after 4 s. Nothing is lost. The shop never retries, and has no idempotency keys. What do these customers get?',
+    situation:
+      'On a train, messages sometimes take 2.5 s, so a few customers tap “Buy” again after 4 s. Nothing is lost. The shop never retries, and has no idempotency keys.',
+    question: 'What do these customers get?',
     pauseBefore: { type: 'command' },
     section: 'Each release must be safe by itself',
     isScale: true,
@@ -97,8 +100,9 @@ export const quiz = [
     twin: {
       difference: 'the phones are fast, but Payments is slow',
       variant: variants.slowCharges,
-      question:
-        '90 customers each buy a lamp. Payments is slow for a while, so 8 of them tap “Buy” again. Nothing is lost, and the shop has no timeouts, retries or keys. How many parcels ship?',
+      situation:
+        '90 customers each buy a lamp. Payments is slow for a while, so 8 of them tap “Buy” again. Nothing is lost, and the shop has no timeouts, retries or keys.',
+      question: 'How many parcels ship?',
       isScale: true,
       options: [
         option('fewer', '82 parcels', numbers({ shipped: 82, doubleParcels: 0 })),
@@ -111,8 +115,8 @@ export const quiz = [
     },
   }),
   ask.transfer('first-fix', 'Fixing a call that hangs', {
-    question:
-      'This call sometimes hangs for minutes, and the provider doesn’t detect duplicates yet. Which change is safe to release today?',
+    situation: 'This call sometimes hangs for minutes, and the provider doesn’t detect duplicates yet.',
+    question: 'Which change is safe to release today?',
     exhibit: exhibit.config('payments-client.yaml', [
       'endpoint: POST /charges',
       'timeout: none',
@@ -143,8 +147,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('long-timeout', 'A generous timeout', variants.withTimeout, {
-    question:
-      'A shop has no idempotency keys, and never retries a charge. Paying takes 1.3 s. The warehouse is down, so the shop waits for that call’s timeout, and then says “thanks”. After 4 s without an answer, customers tap “Buy” again. What is the shortest timeout that charges them twice?',
+    situation:
+      'A shop has no idempotency keys, and never retries a charge. Paying takes 1.3 s. The warehouse is down, so the shop waits for that call’s timeout, and then says “thanks”. After 4 s without an answer, customers tap “Buy” again.',
+    question: 'What is the shortest timeout that charges them twice?',
     section: 'Each release must be safe by itself',
     hints: ['The customer waits for both calls. How much of the 4 s is left for the second?'],
     reason:
@@ -168,8 +173,9 @@ export const quiz = [
     },
   }),
   ask.transfer('gift-card-releases', 'Two releases, a week apart', {
-    question:
-      'Your app asks a print shop to mail gift cards. A few requests and replies get lost. The print shop checks idempotency keys, if you send them. Which plan adds no new problem in either week?',
+    situation:
+      'Your app asks a print shop to mail gift cards. A few requests and replies get lost. The print shop checks idempotency keys, if you send them.',
+    question: 'Which plan adds no new problem in either week?',
     exhibit: exhibit.config('gift-cards-client.yaml', [
       'endpoint: POST /cards',
       'timeout: 2s',
@@ -198,8 +204,9 @@ export const quiz = [
 ];
 
 export const finalQuestion = ask.transfer('payout-job', 'A payout that hangs', {
-  question:
-    'This job sometimes hangs, because the bank’s reply gets lost. The bank checks idempotency keys, if you send them. You can release one change per week, and none may add a new problem. Which comes first?',
+  situation:
+    'This job sometimes hangs, because the bank’s reply gets lost. The bank checks idempotency keys, if you send them. You can release one change per week, and none may add a new problem.',
+  question: 'Which comes first?',
   exhibit: exhibit.code('payout-job.ts', [
     '// If this job throws, the queue runs it again.',
     'async function payDriver({ driver, amount }) {',

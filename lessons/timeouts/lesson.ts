@@ -17,8 +17,9 @@ const userLeaves = { type: 'completed', outcome: 'unknown' } as const;
 
 export const quiz = [
   ask.predict('a-little-too-slow', 'How an overload builds up', variants.twiceAsSlow, {
-    question:
-      '50 users come per second, and each waits 1 s. The database will slow to 42 requests per second. It queues up to 100, and takes the oldest first. How many users get an answer in time?',
+    situation:
+      '50 users come per second, and each waits 1 s. The database will slow to 42 requests per second. It queues up to 100, and takes the oldest first.',
+    question: 'How many users get an answer in time?',
     section: 'Why zero, and not 28?',
     hints: ['Does the queue grow? If so, when does it hold more than 1 s of work?'],
     reason:
@@ -47,8 +48,9 @@ export const quiz = [
       difference: 'the overload is heavier, but lasts only 1 s',
       variant: variants.brieflySlow,
       changes: ['slowdown', 'script'],
-      question:
-        '50 users come per second, and each waits 1 s. For one second, the database handles 28 requests instead of 83. It queues up to 100. How many of that second’s users get an answer in time?',
+      situation:
+        '50 users come per second, and each waits 1 s. For one second, the database handles 28 requests instead of 83. It queues up to 100.',
+      question: 'How many of that second’s users get an answer in time?',
       isScale: true,
       options: [
         option('few', 'Hardly any', run.has(userLeaves, { atLeast: 36 })),
@@ -61,8 +63,9 @@ export const quiz = [
     },
   }),
   ask.transfer('remaining-time', 'Passing on a deadline', {
-    question:
-      'A caller will wait for 2,000 ms. Authentication takes 700 ms today. The search service skips work that it can’t finish within `timeoutMs`. Ignoring network time, what should line 5 send?',
+    situation:
+      'A caller will wait for 2,000 ms. Authentication takes 700 ms today. The search service skips work that it can’t finish within `timeoutMs`.',
+    question: 'Ignoring network time, what should line 5 send?',
     exhibit: exhibit.code('handler.ts', [
       'async function handle(request) {',
       '  // request.timeoutMs is 2000',
@@ -110,8 +113,10 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('outgrown-margin', 'Deadlines on a slow day', variants.withWorkTime, {
+    situation:
+      '50 users come per second, and each leaves after 1 s. The database takes the oldest request first, but skips any request that has at most 70 ms left.',
     question:
-      '50 users come per second, and each leaves after 1 s. The database takes the oldest request first, but skips any request that has at most 70 ms left. What is the smallest work time per request at which, after a few seconds, no user gets an answer?',
+      'What is the smallest work time per request at which, after a few seconds, no user gets an answer?',
     chart,
     section: 'Skip the work that can’t finish in time',
     hints: ['In an overload, how much time is left for the oldest request that isn’t skipped?'],

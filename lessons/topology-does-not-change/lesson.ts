@@ -21,8 +21,9 @@ export const claims = [
 
 export const quiz = [
   ask.predict('looks-again', 'A new lookup after an error', variants.lookupAfterError, {
-    question:
-      'Three phones order every 2 s. Each keeps Sam’s address for 10 s, or until it hears “not here”. Sam moves, and a hairdresser at the old address answers “not here”. How many orders go there?',
+    situation:
+      'Three phones order every 2 s. Each keeps Sam’s address for 10 s, or until it hears “not here”. Sam moves, and a hairdresser at the old address answers “not here”.',
+    question: 'How many orders go there?',
     section: 'A cache keeps the old address after a move',
     hints: ['When does a phone stop using the old address? Who answers there until then?'],
     reason:
@@ -47,8 +48,9 @@ export const quiz = [
     twin: {
       difference: 'the TTL is twice as long',
       variant: variants.lookupAfterErrorWithLongTtl,
-      question:
-        'Three phones order every 2 s. Each keeps Sam’s address for 20 s, or until it hears “not here”. Sam moves, and a hairdresser at the old address answers “not here”. How many orders go there?',
+      situation:
+        'Three phones order every 2 s. Each keeps Sam’s address for 20 s, or until it hears “not here”. Sam moves, and a hairdresser at the old address answers “not here”.',
+      question: 'How many orders go there?',
       isScale: true,
       options: [
         option('none', '0 orders', run.counts('misdirected', 0)),
@@ -62,8 +64,9 @@ export const quiz = [
     },
   }),
   ask.transfer('resolve-once', 'A worker that misses a move', {
-    question:
-      'The database moved to a new address an hour ago. Its DNS record was updated, and has a TTL of 30 s. This worker still can’t connect. Which change lets it follow the next move?',
+    situation:
+      'The database moved to a new address an hour ago. Its DNS record was updated, and has a TTL of 30 s. This worker still can’t connect.',
+    question: 'Which change lets it follow the next move?',
     exhibit: exhibit.code('worker.ts', [
       'const ip = await lookUp("db.internal");',
       '',
@@ -95,8 +98,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('longest-ttl', 'A move on a slow network', variants.moveOnSlowLinks, {
-    question:
-      'Every message takes 1.8 s. Sam moves just after the address book has sent Nora “Elm St”. He keeps Elm St open for 7 s. Then a hairdresser gets it. Once Nora’s phone has the address, it orders twice per second. What is the shortest TTL at which an order reaches the hairdresser?',
+    situation:
+      'Every message takes 1.8 s. Sam moves just after the address book has sent Nora “Elm St”. He keeps Elm St open for 7 s. Then a hairdresser gets it. Once Nora’s phone has the address, it orders twice per second.',
+    question: 'What is the shortest TTL at which an order reaches the hairdresser?',
     section: 'A TTL starts when the answer arrives',
     hints: ['When does the phone’s TTL begin? When does its last order for Elm St arrive?'],
     reason:
@@ -121,8 +125,8 @@ export const quiz = [
     },
   }),
   ask.transfer('ttl-plan', 'Lowering a TTL before a move', {
-    question:
-      'Every client keeps an address for the TTL (time to live) that came with it. Until when can a client still use the old address?',
+    situation: 'Every client keeps an address for the TTL (time to live) that came with it.',
+    question: 'Until when can a client still use the old address?',
     exhibit: exhibit.proposal('Plan: move the API to a new server', [
       'The DNS record has a TTL of 60 minutes.',
       'At 11:50, we lower the TTL to 1 minute. At 12:00, we change the record to the new address.',

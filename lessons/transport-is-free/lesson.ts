@@ -17,8 +17,9 @@ const pushIsLost = (message: number) => run.has({ type: 'dropped', kind: 'change
 
 export const quiz = [
   ask.predict('lost-push', 'One of three pushes is lost', variants.secondChangeLost, {
-    question:
-      'The tracker pushes each status once: “on its way”, “nearby”, “at the door”. Nora’s phone shows what it last got, and never polls. The second push is lost. What does Nora see in the end?',
+    situation:
+      'The tracker pushes each status once: “on its way”, “nearby”, “at the door”. Nora’s phone shows what it last got, and never polls. The second push is lost.',
+    question: 'What does Nora see in the end?',
     section: 'Push for speed, and poll to repair',
     hints: ['Does any message reach the phone after the lost one?'],
     reason: 'With push alone, only the next change repairs a lost update, and there may be no next change.',
@@ -42,8 +43,9 @@ export const quiz = [
     twin: {
       difference: 'the first push is lost instead',
       variant: variants.firstChangeLost,
-      question:
-        'The tracker pushes three statuses, each once. Nora’s phone shows what it last got, and never polls. The first push is lost. Which statuses does Nora get to see?',
+      situation:
+        'The tracker pushes three statuses, each once. Nora’s phone shows what it last got, and never polls. The first push is lost.',
+      question: 'Which statuses does Nora get to see?',
       options: [
         option('none', 'None of them', run.counts('news', 0)),
         option('first-two', 'The first two', [run.counts('news', 2), pushArrives(1), pushArrives(2)]),
@@ -56,8 +58,9 @@ export const quiz = [
     },
   }),
   ask.transfer('missed-webhook', 'An order that stays unpaid', {
-    question:
-      'A payment provider pushes each status change to your shop, and gives up after three attempts. You can also ask it for a payment’s status. Which change repairs such orders cheaply, however long the shop was down?',
+    situation:
+      'A payment provider pushes each status change to your shop, and gives up after three attempts. You can also ask it for a payment’s status.',
+    question: 'Which change repairs such orders cheaply, however long the shop was down?',
     exhibit: exhibit.log('Merged log', [
       '14:00 shop      order 81: awaiting payment',
       '14:01 shop      down',
@@ -86,8 +89,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('busy-courier', 'A courier with more to report', variants.withReports, {
-    question:
-      'Polling every 10 s costs the shop $10.80 per minute. To save money, the tracker now pushes each report, and the phone polls only every 30 s. A push costs as much as an answer. What is the smallest number of reports per minute that makes the bill higher than before?',
+    situation:
+      'Polling every 10 s costs the shop $10.80 per minute. To save money, the tracker now pushes each report, and the phone polls only every 30 s. A push costs as much as an answer.',
+    question: 'What is the smallest number of reports per minute that makes the bill higher than before?',
     section: 'Push for speed, and poll to repair',
     hints: ['How many messages did the tracker send per minute? Which does it send now?'],
     reason:
@@ -111,8 +115,9 @@ export const quiz = [
     },
   }),
   ask.transfer('flag-polling', 'The bill for feature flags', {
-    question:
-      'You pay for each byte that the flag server sends. The file changes about twice per day. Servers must have a change within 15 s, even if a single message gets lost. Which change saves the most and still meets that goal?',
+    situation:
+      'You pay for each byte that the flag server sends. The file changes about twice per day. Servers must have a change within 15 s, even if a single message gets lost.',
+    question: 'Which change saves the most and still meets that goal?',
     exhibit: exhibit.config('flags-client.yaml', [
       'servers: 2000',
       'poll_every: 5s',

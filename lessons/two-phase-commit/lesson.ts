@@ -10,8 +10,9 @@ const siteRestarted = { type: 'restarted', node: 'site' } as const;
 
 export const quiz = [
   ask.predict('lost-vote', 'A lost vote', variants.voteLost, {
-    question:
-      'Participants never give up, and nothing crashes. Both vote yes, but the hotel’s vote is lost and isn’t sent again. The site’s timeout for votes is 1 s. How does the transaction end?',
+    situation:
+      'Participants never give up, and nothing crashes. Both vote yes, but the hotel’s vote is lost and isn’t sent again. The site’s timeout for votes is 1 s.',
+    question: 'How does the transaction end?',
     pauseBefore: { type: 'dropped' },
     section: 'A yes vote keeps its lock until the decision arrives',
     hints: ['Can any participant have committed when the site’s timeout runs out?'],
@@ -35,8 +36,9 @@ export const quiz = [
       difference: 'the airline’s vote is late, and Ben wants the seat',
       variant: variants.voteLate,
       pauseBefore: { type: 'delivered', kind: 'purchase' },
-      question:
-        'Both participants vote yes for Nora’s trip, and never give up. The airline’s vote is 2 s late, and the site’s timeout for votes is 1 s. Ben is waiting for the same seat. Who gets it?',
+      situation:
+        'Both participants vote yes for Nora’s trip, and never give up. The airline’s vote is 2 s late, and the site’s timeout for votes is 1 s. Ben is waiting for the same seat.',
+      question: 'Who gets it?',
       options: [
         option('nora', 'Nora, when the vote arrives', expectStatuses('committed', 'committed')),
         option('ben', 'Ben, after the site’s timeout', [
@@ -51,8 +53,9 @@ export const quiz = [
     },
   }),
   ask.transfer('coordinator-review', 'Reviewing a coordinator', {
-    question:
-      'After a crash, this coordinator commits every prepared transaction that has `commit` in its log, and rolls back the rest. `prepareAll` throws unless every database votes yes. Which change makes the transfer atomic?',
+    situation:
+      'After a crash, this coordinator commits every prepared transaction that has `commit` in its log, and rolls back the rest. `prepareAll` throws unless every database votes yes.',
+    question: 'Which change makes the transfer atomic?',
     exhibit: exhibit.code('transfer.ts', [
       'async function finish(id, databases) {',
       '  await prepareAll(id, databases);',
@@ -81,8 +84,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('slow-voter', 'A slow hotel', variants.withSlowHotel, {
-    question:
-      'Nothing crashes. The airline votes yes at 0.2 s, but gives up after 3 s without a decision. The site waits 5 s for votes. Its decision reaches the airline 0.4 s after the last vote arrives. How late must the hotel’s yes arrive for Nora to get half a trip?',
+    situation:
+      'Nothing crashes. The airline votes yes at 0.2 s, but gives up after 3 s without a decision. The site waits 5 s for votes. Its decision reaches the airline 0.4 s after the last vote arrives.',
+    question: 'How late must the hotel’s yes arrive for Nora to get half a trip?',
     section: 'A yes vote can’t be taken back',
     hints: ['When does the airline give up? Does the site know that when it counts the votes?'],
     reason:
@@ -107,8 +111,9 @@ export const quiz = [
     },
   }),
   ask.predict('participant-restarts', 'Restarting a blocked participant', variants.airlineRestarts, {
-    question:
-      'The site decided to commit, crashed before it told the airline, and stays down. The airline voted yes, and never gives up. An operator restarts its database. What is the seat’s state then?',
+    situation:
+      'The site decided to commit, crashed before it told the airline, and stays down. The airline voted yes, and never gives up. An operator restarts its database.',
+    question: 'What is the seat’s state then?',
     pauseBefore: { type: 'crashed', node: 'airline' },
     section: 'A participant in doubt can only wait',
     hints: ['Where did the airline store its vote?'],
@@ -128,8 +133,9 @@ export const quiz = [
       difference: 'the decision was to abort, and the site comes back later',
       variant: variants.bothRestartAfterAbort,
       changes: ['downtime', 'hotel-full', 'script'],
-      question:
-        'The site decided to abort, and crashed before it told the airline. The airline voted yes, and never gives up. Its database restarts, and later the site does. When is the seat free again?',
+      situation:
+        'The site decided to abort, and crashed before it told the airline. The airline voted yes, and never gives up. Its database restarts, and later the site does.',
+      question: 'When is the seat free again?',
       options: [
         option('at-restart', 'As soon as the airline is back', run.inOrder(seatUnlocked, siteRestarted)),
         option('at-decision', 'Only when the site is back', [

@@ -16,8 +16,9 @@ export const claims = [
 
 export const quiz = [
   ask.predict('skewed', 'Two clocks that never agree', variants.rushWithBFast, {
-    question:
-      'B’s clock is 200 ms fast, so the two checkouts never show the same time at once. They take 100 orders in one second, with milliseconds as IDs and no unique constraint. What most likely happens?',
+    situation:
+      'B’s clock is 200 ms fast, so the two checkouts never show the same time at once. They take 100 orders in one second, with milliseconds as IDs and no unique constraint.',
+    question: 'What most likely happens?',
     pauseBefore: { type: 'delivered' },
     section: 'Was it just bad luck?',
     hints: ['B’s clock shows 600 now. Will A’s clock ever show 600?'],
@@ -42,8 +43,9 @@ export const quiz = [
       difference: 'fewer orders, and B’s clock is 300 ms fast',
       variant: variants.emilWithBFast,
       changes: ['orders', 'b-clock'],
-      question:
-        'IDs are milliseconds, without a unique constraint. B’s clock is 300 ms fast. Nora orders at A just as Ben does at B. Emil orders at B exactly 300 ms before a customer at A. Whose order is overwritten?',
+      situation:
+        'IDs are milliseconds, without a unique constraint. B’s clock is 300 ms fast. Nora orders at A just as Ben does at B. Emil orders at B exactly 300 ms before a customer at A.',
+      question: 'Whose order is overwritten?',
       options: [
         option('nora', 'Only Nora’s', [
           run.counts('overwritten', 1),
@@ -89,8 +91,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('jump-back', 'A clock that jumps back', variants.withClockSetBackBy, {
-    question:
-      'Checkout A makes Snowflake IDs, and refuses an order if its clock shows an earlier time than its last ID. Its customers come at 410 ms and 670 ms. At 500 ms, its clock jumps back. What is the smallest jump at which it refuses the second order?',
+    situation:
+      'Checkout A makes Snowflake IDs, and refuses an order if its clock shows an earlier time than its last ID. Its customers come at 410 ms and 670 ms. At 500 ms, its clock jumps back.',
+    question: 'What is the smallest jump at which it refuses the second order?',
     section: 'Attack your new IDs',
     hints: ['Which two times does the checkout compare, and when?'],
     reason:
@@ -117,8 +120,9 @@ export const quiz = [
   }),
   ask.transfer('random-machine-ids', 'Machine IDs for sixty instances', {
     replaces: ['machine-ids'],
-    question:
-      'This service generates Snowflake IDs from the time, a machine ID and a counter. Its database often reports duplicate keys. No clock is ever set back. Which change ends the duplicates?',
+    situation:
+      'This service generates Snowflake IDs from the time, a machine ID and a counter. Its database often reports duplicate keys. No clock is ever set back.',
+    question: 'Which change ends the duplicates?',
     exhibit: exhibit.config('ticket-service.yaml', [
       'instances: 60',
       'env:',

@@ -1,17 +1,22 @@
-import { answer, ask, claim, exhibit, numbers, option, possibility, row, run } from '#/course/author';
+import { range } from 'd3-array';
+import { answer, ask, claim, exhibit, numbers, option, possibility, run } from '#/course/author';
 import * as variants from './scenario';
 
 export const claims = [
-  claim.threshold('conflict-until-seen', 'gap', {
-    text: 'If Bob chooses before Ann’s message arrives, the phones keep both plans. If he chooses later, they keep only his.',
-    over: { from: 10, to: 300, step: 10 },
-    check: run.counts('plans', 1),
-    rows: [
-      row('A message takes 50 ms', { knobs: { version: 'siblings', latency: 50 } }).holdsFrom(50),
-      row('A message takes 100 ms', variants.vectorClocks).holdsFrom(100),
-      row('A message takes 200 ms', variants.slowMessages).holdsFrom(200),
-    ],
-  }),
+  ...[50, 100, 200].flatMap((latency) => [
+    claim.sweep(`conflict-until-seen-${latency}`, {
+      text: 'If Bob chooses before Ann’s message arrives, the phones keep both plans.',
+      variant: variants.vectorClocks,
+      knobs: { latency: [latency], gap: range(10, latency, 10) },
+      checks: [run.counts('plans', 2)],
+    }),
+    claim.sweep(`replaced-once-seen-${latency}`, {
+      text: 'If he chooses later, they keep only his.',
+      variant: variants.vectorClocks,
+      knobs: { latency: [latency], gap: range(latency, 301, 10) },
+      checks: [run.counts('plans', 1)],
+    }),
+  ]),
   claim.sweep('one-number-always-one-plan', {
     text: 'With one number, the phones always keep only one plan.',
     knobs: { gap: [10, 50, 90, 110, 300], latency: [50, 100, 200] },
@@ -26,8 +31,9 @@ const annStores = { type: 'persisted', node: 'A' } as const;
 
 export const quiz = [
   ask.predict('slow-update', 'A slow update', variants.withPizzaDelayedTo('B'), {
-    question:
-      'The phones use version vectors. Ann chooses pizza, and Bob chooses sushi 300 ms later. Messages take 100 ms, but Ann’s update to Bob takes 600 ms. What does Ann’s phone keep?',
+    situation:
+      'The phones use version vectors. Ann chooses pizza, and Bob chooses sushi 300 ms later. Messages take 100 ms, but Ann’s update to Bob takes 600 ms.',
+    question: 'What does Ann’s phone keep?',
     section: 'One counter per writer shows what the writer had seen',
     pauseBefore: { type: 'invoked', node: 'bob' },
     hints: [
@@ -55,8 +61,9 @@ export const quiz = [
     ],
     twin: {
       difference: 'Cem also chooses, after he has seen only pizza',
-      question:
-        'The phones use version vectors. Ann chooses pizza. Later Bob, who has seen nothing, chooses sushi. Last, Cem, who has seen only pizza, chooses tacos. What does Ann’s phone keep in the end?',
+      situation:
+        'The phones use version vectors. Ann chooses pizza. Later Bob, who has seen nothing, chooses sushi. Last, Cem, who has seen only pizza, chooses tacos.',
+      question: 'What does Ann’s phone keep in the end?',
       variant: variants.cemSeesOnlyPizza,
       options: [
         option('tacos', 'Only tacos', expectPlans('tacos')),
@@ -99,8 +106,9 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('last-word', 'Three choices in a row', variants.withThreeChoices, {
-    question:
-      'The phones use version vectors, and send each change to both others. Ann chooses pizza. Bob chooses sushi 60 ms after Ann, and Cem chooses tacos 235 ms after Ann. What is the smallest delay between the phones that leaves more than one plan in the end?',
+    situation:
+      'The phones use version vectors, and send each change to both others. Ann chooses pizza. Bob chooses sushi 60 ms after Ann, and Cem chooses tacos 235 ms after Ann.',
+    question: 'What is the smallest delay between the phones that leaves more than one plan in the end?',
     section: 'A change replaces exactly what its author had seen',
     hints: ['What must Cem have seen for tacos to replace everything?'],
     reason:
@@ -125,8 +133,8 @@ export const quiz = [
     },
   }),
   ask.transfer('merged-version', 'The version of a merged cart', {
-    question:
-      'Phone B merges these two siblings into one cart, and saves it as a new change of its own. By the rule for version vectors, which version does the merged cart get?',
+    situation: 'Phone B merges these two siblings into one cart, and saves it as a new change of its own.',
+    question: 'By the rule for version vectors, which version does the merged cart get?',
     exhibit: exhibit.log('Siblings of one cart', ['A4 B1     [book, lamp]', 'A2 B2 C1  [book, mug]']),
     section: 'A change replaces exactly what its author had seen',
     hints: ['The new version must dominate both siblings, and must not claim changes that never happened.'],

@@ -96,7 +96,8 @@ const charges = (length: number) => [{ node: 'payment', list: 'ledger', length }
 /** Four to six questions on new cases. See lessons/README.md. */
 export const quiz = [
   ask.predict('how-many', 'WRITE a short name', variants.retried, {
-    question: 'WRITE a situation that the puzzles didn’t show, then one question.',
+    situation: 'WRITE a case that the puzzles didn’t show.',
+    question: 'WRITE one question about it?',
     pauseBefore: { type: 'timer fired' },
     section: 'WRITE the second idea',
     hints: ['WRITE where to look, in words that also fit the twin.'],
@@ -115,7 +116,8 @@ export const quiz = [
     twin: {
       difference: 'WRITE the one change',
       variant: { params: { retries: 3 } },
-      question: 'WRITE the whole question again, with that change.',
+      situation: 'WRITE the whole case again, with that change.',
+      question: 'WRITE the question again?',
       options: [
         option('once', 'WRITE what the common mistake predicts', charges(1)),
         option('four-times', 'WRITE the right answer', charges(4)),
@@ -139,7 +141,8 @@ export const quiz = [
     ],
   }),
   ask.breakingPoint('too-impatient', 'WRITE a short name', variants.withTimeout, {
-    question: 'WRITE the numbers to reason with. WRITE from which value the system breaks?',
+    situation: 'WRITE the numbers to reason with.',
+    question: 'WRITE from which value the system breaks?',
     section: 'WRITE the first idea',
     hints: ['WRITE where to look.'],
     reason: 'WRITE how the breaking point follows from the numbers.',
@@ -154,7 +157,8 @@ export const quiz = [
     broken: { text: 'WRITE what goes wrong', checks: charges(2), because: 'WRITE why it breaks sooner.' },
   }),
   ask.transfer('at-work', 'WRITE a short name', {
-    question: 'WRITE a situation from work that the lesson didn’t show, then one question.',
+    situation: 'WRITE a case from work that the lesson didn’t show.',
+    question: 'WRITE one question about it?',
     exhibit: exhibit.code('WRITE a file name', ['WRITE about ten lines of code to review']),
     section: 'WRITE the second idea',
     hints: ['WRITE where to look.'],

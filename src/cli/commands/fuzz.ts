@@ -11,6 +11,7 @@ import { createFormatContext, type FormatContext } from '#/engine/presentation/l
 import type { Scalar } from '#/engine/scenario/knobs';
 import { loadMutantScenario } from '#/engine/scenario/mutant-scenario';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
+import { formatUndecided } from '#/engine/search';
 import {
   type CommandResult,
   type ConfigureCommand,
@@ -159,7 +160,7 @@ function toJson(
       ),
     },
     link: counterexample?.link ?? null,
-    undecided: [...result.undecided],
+    undecided: result.undecided.map(formatUndecided),
   };
 }
 

@@ -2,8 +2,8 @@
 
 import { writeFileSync } from 'node:fs';
 import { Option } from 'commander';
-import { auditBrief } from '#/course/briefs/audit-brief';
-import { listArrangements, solveBrief } from '#/course/briefs/solve-brief';
+import { auditBrief } from '#/course/cards/briefs/audit-brief';
+import { listArrangements, solveBrief } from '#/course/cards/briefs/solve-brief';
 import { formatBrief } from '#/course/node/golden/format-brief';
 import { formatLive } from '#/course/node/golden/format-puzzle';
 import { readPlays, recordPuzzleGolden } from '#/course/node/golden/puzzle-golden';

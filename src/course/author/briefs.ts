@@ -1,6 +1,6 @@
 /** Builders for a lesson's `brief.ts`. */
 
-import type { Card, DesignPromise, Fact, Operand } from '#/engine/designs/schema';
+import type { Card, DesignPromise, Fact, Operand } from '#/engine/cards/schema';
 import type { Brief } from '../schema/puzzle';
 
 export const defineBrief = (brief: Omit<Brief, 'kind'>): Brief => ({ kind: 'brief', ...brief });

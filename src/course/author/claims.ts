@@ -8,7 +8,6 @@ type ClaimFields<K extends Kind, Omitted extends string = never> = Omit<
   Authored<Extract<Claim, { kind: K }>>,
   'kind' | 'id' | Omitted
 >;
-type RangeKey = 'from' | 'to' | 'step';
 
 const createBuilder =
   <K extends Kind>(kind: K) =>
@@ -27,26 +26,8 @@ export const claim = {
   /** At least one possible run violates the property. */
   notAlways: createAlwaysBuilder(false),
   sweep: createBuilder('sweep'),
-  threshold: (
-    id: string,
-    knob: string,
-    {
-      over,
-      ...fields
-    }: ClaimFields<'threshold', 'knob' | RangeKey> & { readonly over: Record<RangeKey, number> },
-  ) => createBuilder('threshold')(id, { knob, ...over, ...fields }),
   survives: createBuilder('survives'),
 };
-
-/** Builds one of a threshold claim's `rows`: `row('Slow link', variants.slow).holdsFrom(300)`. */
-export const row = (label: string, variant: Variant) => ({
-  /** The lowest knob value at which the check holds. */
-  holdsFrom: (holdsFrom: ClaimFields<'threshold'>['rows'][number]['holdsFrom']) => ({
-    label,
-    variant,
-    holdsFrom,
-  }),
-});
 
 type Value = number | string;
 /** Times are in arbitrary units. `end` is null for a call that never returned. */

@@ -2,7 +2,7 @@
 
 export * from '#/engine/scenario/builders';
 export { numbers, run } from './checks';
-export { claim, registerHistory, row } from './claims';
+export { claim, registerHistory } from './claims';
 export { definePlayground } from './playground';
 export {
   allOf,

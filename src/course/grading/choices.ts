@@ -37,6 +37,7 @@ export function getTwinQuestion({ twin, ...original }: Prediction): Prediction |
     ...original,
     id: `${original.id}-twin`,
     replaces: undefined,
+    situation: twin.situation,
     question,
     variant,
     pauseBefore,
@@ -53,6 +54,7 @@ export function getTwinQuestion({ twin, ...original }: Prediction): Prediction |
 
 const createPrompt = (question: ChoiceQuestion, struckIds: readonly string[] = []): Prompt => ({
   id: question.id,
+  situation: question.situation,
   text: question.question,
   options: question.options.map(({ id, text }) => ({ id, text, isStruck: struckIds.includes(id) })),
   isScale: question.isScale ?? false,

@@ -8,6 +8,7 @@ import type { Question } from '../schema/quiz';
 export interface Prompt {
   /** Unique within the question. A prompt that is asked again keeps its id. */
   readonly id: string;
+  readonly situation?: string | undefined;
   readonly text: string;
   /** In the author's order. An option's id is the response that chooses it. */
   readonly options: readonly { readonly id: string; readonly text: string; readonly isStruck: boolean }[];

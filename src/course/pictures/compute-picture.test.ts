@@ -209,9 +209,7 @@ describe('a timeline', () => {
   });
 
   it('charts a count over time', () => {
-    const series = [
-      { count: { type: 'persisted', key: 'parcels' }, isCumulative: true, tone: 'ok' },
-    ] as const;
+    const series = [{ count: { type: 'persisted', key: 'parcels' }, tone: 'ok' }] as const;
     const chart = {
       ...common,
       variant: lanes.variant,
@@ -219,7 +217,7 @@ describe('a timeline', () => {
       until: 2000 * ms,
       stepUs: 500 * ms,
     };
-    expect(getDrawings(picture.timeline(chart))[0]?.[0]?.series[0]?.[0]?.values).toEqual([0, 1, 1, 2]);
+    expect(getDrawings(picture.timeline(chart))[0]?.[0]?.series[0]?.[0]?.values).toEqual([0, 1, 0, 1]);
   });
 
   it('puts close notes on opposite sides of their leaders, and rejects one that fits nowhere', () => {

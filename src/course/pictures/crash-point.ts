@@ -27,10 +27,8 @@ interface CrashPointOptions<C extends Controls> extends PictureOptions<CrashValu
   readonly code: Dynamic<readonly string[], [Values<C>]>;
   /** The gap that the picture opens at. */
   readonly start: number;
-  /** The handle's label. Defaults to "Crash here". */
-  readonly fault?: string;
-  /** True for a pause, after which the remaining statements still run. */
-  readonly resumes?: boolean;
+  /** Defaults to a crash. After a freeze, the remaining statements still run. */
+  readonly fault?: 'Crash' | 'Freeze';
   /** The heading of the cards. Defaults to "After the restart". */
   readonly after?: string;
   readonly variant: (values: CrashValues<C>) => Variant;
@@ -40,7 +38,7 @@ interface CrashPointOptions<C extends Controls> extends PictureOptions<CrashValu
 }
 
 export function crashPoint<C extends Controls = NoControls>(options: CrashPointOptions<C>) {
-  const { controls = {}, fault = 'Crash here', after = 'After the restart', resumes = false } = options;
+  const { controls = {}, fault = 'Crash', after = 'After the restart' } = options;
   const startValues = Object.entries<Controls[string]>(controls).map(([name, { values, start }]) => [
     name,
     values[start],
@@ -50,9 +48,9 @@ export function crashPoint<C extends Controls = NoControls>(options: CrashPointO
   const formatGap = (gap: number) => (gap === 0 ? 'before line 1' : `after line ${gap}`);
   return definePicture(options, {
     kind: 'crash-point',
-    controls: { ...controls, gap: createControl('handle', fault, gaps, options.start, formatGap) },
+    controls: { ...controls, gap: createControl('handle', `${fault} here`, gaps, options.start, formatGap) },
     draw: ({ simulate }) => ({
-      shared: { after, resumes },
+      shared: { after, resumes: fault === 'Freeze' },
       getFrame(position) {
         const values = position as CrashValues<C>;
         const code = resolve(options.code, values);

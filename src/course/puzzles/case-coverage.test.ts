@@ -1,6 +1,6 @@
 import { assert, describe, expect, test } from 'vitest';
 import { run, say } from '../author';
-import { auditBrief } from '../briefs/audit-brief';
+import { auditBrief } from '../cards/briefs/audit-brief';
 import type { BreakPuzzle, Brief, DefendPuzzle } from '../schema/puzzle';
 import { auditBreak } from './audit-break';
 import { auditDefend } from './audit-defend';

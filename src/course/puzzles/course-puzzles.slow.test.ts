@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { auditBrief } from '../briefs/audit-brief';
-import { solveBrief } from '../briefs/solve-brief';
+import { auditBrief } from '../cards/briefs/audit-brief';
+import { solveBrief } from '../cards/briefs/solve-brief';
 import { readPlays } from '../node/golden/puzzle-golden';
 import { readCourse } from '../node/read-course';
 import { findLaneErrors } from '../results/lane-oracle.fixture';

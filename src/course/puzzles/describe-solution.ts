@@ -2,7 +2,7 @@
 
 import { groups } from 'd3-array';
 import { formatList } from '#/engine/text';
-import { listCardTexts, parseArrangement } from '../briefs/arrangement';
+import { listCardTexts, parseArrangement } from '../cards/briefs/arrangement';
 import type { DefendPuzzle } from '../schema/puzzle';
 import { startBreak } from './break';
 import { type Defence, formatDefence, listDefences } from './defend';

@@ -21,20 +21,6 @@ const sweep = z.strictObject({
   checks: z.array(check).check(z.minLength(1)),
 });
 
-/** As a knob increases in steps, a check starts to hold at one value and holds from there on. */
-const threshold = z.strictObject({
-  ...claimFields,
-  kind: z.literal('threshold'),
-  knob: name,
-  from: z.number(),
-  to: z.number(),
-  step: z.number().check(z.gt(0)),
-  check,
-  rows: z
-    .array(z.strictObject({ label: shortText, variant, holdsFrom: z.number() }))
-    .check(z.minLength(1), z.maxLength(12)),
-});
-
 /** No random fault schedule violates these properties. That is evidence, not a proof. */
 const survives = z.strictObject({
   ...claimFields,
@@ -75,7 +61,6 @@ export const claim = z.union([
     bounds: z.optional(boundsOverrides),
   }),
   sweep,
-  threshold,
   survives,
 ]);
 export type Claim = z.infer<typeof claim>;

@@ -23,6 +23,9 @@ const isScale = z.optional(z.boolean());
 /** The scene of the lesson's puzzles, if its scenario has another one for the Lab. A question plays on a stage that was taught. */
 const scene = z.optional(name);
 
+/** The case that `question` asks about. It stands above the stage or the exhibit, and `question` beside the answers. */
+const situation = z.optional(shortText);
+
 /** A way in which a run could end. */
 const outcome = z.strictObject({
   id: name,
@@ -35,7 +38,8 @@ export type PredictedOutcome = z.infer<typeof outcome>;
 /** Asked after a miss: a new case, in which the same wrong belief again gives a wrong answer. */
 const twin = z.strictObject({
   ...changedRun.shape,
-  /** Complete in itself, because Review asks it without the original. */
+  situation,
+  /** With `situation`, complete in itself, because Review asks it without the original. */
   question: shortText,
   /** By default the original's. */
   pauseBefore: z.optional(pattern),
@@ -106,6 +110,7 @@ export const question = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('predict'),
     ...questionFields,
+    situation,
     variant,
     scene,
     /** The deciding event, before which the run waits for the answer. */
@@ -121,6 +126,7 @@ export const question = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('breaking-point'),
     ...questionFields,
+    situation,
     scene,
     /** As for a prediction. */
     chart: z.optional(chart),
@@ -143,6 +149,7 @@ export const question = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('transfer'),
     ...questionFields,
+    situation,
     exhibit,
     /** Exactly one is correct. */
     options: z

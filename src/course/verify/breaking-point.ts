@@ -1,6 +1,7 @@
 /** Verifies “Find the breaking point” by simulating every stop of its slider. */
 
 import { type BreakingPoint, formatAccepted, isAccepted } from '../grading/breaking-point';
+import { formatQuestionText } from '../grading/format-question-text';
 import { MAX_LENGTH, validateLength } from './question-lengths';
 import type { ScenarioRunner } from './scenario-runner';
 import { failIfAny, type VerificationResult } from './verification-result';
@@ -55,7 +56,7 @@ export function verifyBreakingPoint(runner: ScenarioRunner, question: BreakingPo
   const errors = [
     ...validateKey(runner, question),
     ...validateTolerance(question),
-    ...validateLength('the question', question.question, MAX_QUESTION_LENGTH),
+    ...validateLength('the question', formatQuestionText(question), MAX_QUESTION_LENGTH),
     ...validateLength('the label', question.label, MAX_LABEL_LENGTH),
     ...validateLength('the reason', question.reason, MAX_LENGTH.feedback),
     ...question.hints.flatMap((hint, i) => validateLength(`hint ${i + 1}`, hint, MAX_LENGTH.feedback)),

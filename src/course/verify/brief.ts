@@ -1,10 +1,15 @@
 /** Verifies a brief without trying its whole tray. */
 
 import { findDuplicates } from '#/engine/analysis/validate-scenario';
-import type { Card } from '#/engine/designs/schema';
+import type { Card } from '#/engine/cards/schema';
 import { formatIssues } from '#/engine/scenario/schema/format-issues';
-import { formatArrangement, getStartArrangement, listCards, parseArrangement } from '../briefs/arrangement';
-import { getBriefDigest } from '../briefs/solve-brief';
+import {
+  formatArrangement,
+  getStartArrangement,
+  listCards,
+  parseArrangement,
+} from '../cards/briefs/arrangement';
+import { getBriefDigest } from '../cards/briefs/solve-brief';
 import type { Solution } from '../puzzles/solution';
 import { type Brief, type BriefFlow, puzzleSchema, type StepWords } from '../schema/puzzle';
 import { RECORD, validateRulesLength } from './puzzle';

@@ -2,6 +2,7 @@
 
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { canonicalJson, type Pattern } from '#/engine/sim';
+import { formatQuestionText } from '../grading/format-question-text';
 import { findLocalDivergence } from '../observations';
 import type { ChangedRun, Exhibit, PredictedOutcome, QuestionOf } from '../schema/quiz';
 import { findFirstMatches } from './find-first-matches';
@@ -139,7 +140,7 @@ function validateTwin(runner: ScenarioRunner, question: Prediction): string[] {
     ...validateChange(runner.scenario, 'The twin', variant, twin),
     ...validatePause(runner, 'the twin', twin.variant, twin.pauseBefore ?? question.pauseBefore),
     ...validateOptionForm('the twin', twin.options),
-    ...validateLength("the twin's question", twin.question, MAX_LENGTH.question),
+    ...validateLength("the twin's question", formatQuestionText(twin), MAX_LENGTH.question),
     ...validateLength("the twin's difference", twin.difference, MAX_LENGTH.difference),
     ...validateLength("the twin's feedback", twin.because, MAX_LENGTH.feedback),
   ];
@@ -175,7 +176,7 @@ export function verifyPredict(
     ...validatePause(runner, 'the question', variant, question.pauseBefore),
     ...validateOptionForm('the question', options),
     ...validateTwin(runner, question),
-    ...validateLength('the question', question.question, MAX_LENGTH.question),
+    ...validateLength('the question', formatQuestionText(question), MAX_LENGTH.question),
     ...validateLength('the reason', question.reason, MAX_LENGTH.feedback),
     ...question.hints.flatMap((hint, i) => validateLength(`hint ${i + 1}`, hint, MAX_LENGTH.feedback)),
     ...options.flatMap(({ id, because, counterfactual }) => [
@@ -231,7 +232,7 @@ export function verifyPossibilities(runner: ScenarioRunner, question: Possibilit
   if (variant)
     errors.push(
       ...validatePause(runner, 'the question', variant, question.pauseBefore),
-      ...validateLength('the question', question.question, MAX_LENGTH.question),
+      ...validateLength('the question', formatQuestionText(question), MAX_LENGTH.question),
       ...validateLength('the reason', question.reason, MAX_LENGTH.feedback),
     );
   for (const { id, text, because } of items.filter((item) => variant || item.variant))

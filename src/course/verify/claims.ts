@@ -5,10 +5,11 @@ import { fuzzScenario } from '#/engine/analysis/fuzz';
 import { createFormatContext } from '#/engine/presentation/labels';
 import { formatChecks } from '#/engine/results/format-check';
 import type { Exploration } from '#/engine/search';
+import { formatUndecided } from '#/engine/search';
 import type { Claim } from '../schema/claim';
-import { verifySweep, verifyThreshold } from './multi-run-claims';
 import type { ScenarioRunner } from './scenario-runner';
 import { failed, failIfAny, passed, unknown, type VerificationResult } from './verification-result';
+import { verifySweep } from './verify-sweep';
 
 type SurvivesClaim = Extract<Claim, { kind: 'survives' }>;
 
@@ -37,7 +38,8 @@ export function verifySurvives(
         : `in fault schedule ${counterexample.scheduleNumber}`;
     return failed(`“${counterexample.property}” is broken ${where}. ${counterexample.explanation.sentence}`);
   }
-  if (undecided[0] !== undefined) return unknown(`Some runs could not be checked: ${undecided[0]}`);
+  if (undecided[0] !== undefined)
+    return unknown(`Some runs could not be checked: ${formatUndecided(undecided[0])}`);
   if (schedules < requested) return unknown(`${schedules} of ${requested} fault schedules were tried.`);
   return passed(
     `Tried ${schedules} runs with random faults, from seed ${seed}: lost and late messages, cuts, crashes and the like, as far as the protocol allows for them. The claim held in all of them. That is no proof.`,
@@ -55,8 +57,6 @@ export function verifyClaim(runner: ScenarioRunner, claim: Claim): VerificationR
       return verifyAlways(runner, claim);
     case 'sweep':
       return verifySweep(runner, claim);
-    case 'threshold':
-      return verifyThreshold(runner, claim);
     case 'survives':
       return verifySurvives(runner, claim);
   }

@@ -1,5 +1,6 @@
 /** Formats fuzzing results for the CLI. */
 
+import { formatUndecided } from '#/engine/search';
 import { formatCount, formatNumber } from '#/engine/text';
 import type { FuzzScenarioResult } from './fuzz';
 
@@ -19,6 +20,8 @@ export function formatFuzzResult(
   const names = properties.map((name) => `“${name}”`).join(', ');
   const budgetNote =
     schedules < requested ? ` The budget ran out before the ${formatNumber(requested)} asked for.` : '';
-  const undecidedNote = undecided.length > 0 ? ` Some runs could not be checked: ${undecided[0]}` : '';
+  const undecidedNote = undecided[0]
+    ? ` Some runs could not be checked: ${formatUndecided(undecided[0])}`
+    : '';
   return `No violation of ${names} in ${passedText}. That is no proof.${budgetNote}${undecidedNote}`;
 }

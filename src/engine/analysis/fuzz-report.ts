@@ -124,7 +124,7 @@ export function createFuzzReport(
       isGuaranteed: guaranteed.includes(property),
       schedules: result.schedules,
       violatedBy: violation && violation.scheduleNumber + 1,
-      hasUndecided: undecided.some((reason) => reason.startsWith(`${property}: `)),
+      hasUndecided: undecided.some((item) => item.property === property),
       link: violation === null ? null : violation.link,
     });
     if (!counterexample) {

@@ -11,6 +11,7 @@ import { simulateFullRun } from '#/engine/runs/full-run';
 import { getActionCommands } from '#/engine/scenario/action-commands';
 import { buildConfig } from '#/engine/scenario/build-config';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
+import type { UndecidedProperty } from '#/engine/search';
 import {
   type FuzzCase,
   type Counterexample as FuzzCounterexample,
@@ -80,7 +81,7 @@ export interface FuzzScenarioResult {
   /** The number of schedules that passed. */
   readonly schedules: number;
   readonly events: number;
-  readonly undecided: readonly string[];
+  readonly undecided: readonly UndecidedProperty[];
 }
 
 const DEFAULTS = { schedules: 1_000, seed: 1, maxFaults: 8, maxShrinkRuns: 2_000, extraEvents: 60_000 };

@@ -7,4 +7,10 @@ export {
   explore,
   type StatePredicate,
 } from './model-check/explore';
-export type { FuzzCase, Property, TrialRun } from './trial';
+export {
+  type FuzzCase,
+  formatUndecided,
+  type Property,
+  type TrialRun,
+  type UndecidedProperty,
+} from './trial';

@@ -73,12 +73,19 @@ export interface Violation {
   readonly at: Micros;
 }
 
+/** A property that threw, such as a checker that ran out of its budget. */
+export interface UndecidedProperty {
+  readonly property: string;
+  readonly reason: string;
+}
+
+export const formatUndecided = ({ property, reason }: UndecidedProperty): string => `${property}: ${reason}`;
+
 export interface TrialResult {
   readonly steps: readonly RunInput[];
   readonly violation: Violation | null;
   readonly events: number;
-  /** The properties that could not be decided, with the reasons. */
-  readonly undecided: readonly string[];
+  readonly undecided: readonly UndecidedProperty[];
   /** The final state. */
   readonly view: View;
 }
@@ -113,7 +120,7 @@ class TrialRunner {
   private checkedLength = 0;
   private readonly simulation: Simulation;
   private readonly steps: RunInput[] = [];
-  private readonly undecided: string[] = [];
+  private readonly undecided: UndecidedProperty[] = [];
   private violation: Violation | null = null;
   private eventsUntilCheck: number;
   /** The remaining faults, in time order. */
@@ -256,7 +263,7 @@ class TrialRunner {
     try {
       return evaluate();
     } catch (error) {
-      this.undecided.push(`${name}: ${error instanceof Error ? error.message : String(error)}`);
+      this.undecided.push({ property: name, reason: error instanceof Error ? error.message : String(error) });
       return null;
     }
   }

@@ -191,8 +191,11 @@ describe('formatting', () => {
       'No violation of “consistent” in 5,000 schedules. That is no proof.',
     );
     expect(formatFuzzResult(noViolation, 9000)).toContain('The budget ran out before the 9,000 asked for.');
-    expect(formatFuzzResult({ ...noViolation, undecided: ['too long'] }, 5000)).toContain(
-      'Some runs could not be checked: too long',
-    );
+    expect(
+      formatFuzzResult(
+        { ...noViolation, undecided: [{ property: 'linearizable', reason: 'too long' }] },
+        5000,
+      ),
+    ).toContain('Some runs could not be checked: linearizable: too long');
   });
 });

@@ -2,7 +2,7 @@
 
 import { defineLabels, formatOperand, reply, withOperand } from '#/engine/contracts/labels';
 import { second } from '#/engine/units';
-import type { UpdateDisk, UpdateMessages } from './types';
+import { SHORT_CAPTIONS, type UpdateDisk, type UpdateMessages } from './types';
 
 function formatUpdate({ isNew, text, sequenceNumber }: UpdateMessages['change']): string | null {
   if (isNew) return text;
@@ -16,7 +16,8 @@ export const updateLabels = defineLabels<UpdateMessages, UpdateDisk>({
   messages: {
     picture: {
       noun: 'picture',
-      text: ({ text, at }) => `${text?.split(' ').at(-1) ?? 'picture'} at ${Math.floor(at / second)} s`,
+      text: ({ text, at }) =>
+        `${text === null ? 'picture' : SHORT_CAPTIONS[text]} at ${Math.floor(at / second)} s`,
     },
     'take out': reply('“take it out”', 'take it out'),
     question: { noun: 'poll', text: 'any news?' },

@@ -5,7 +5,7 @@ import { asMessage, getNodeState } from '#/engine/contracts/selectors';
 import { second } from '#/engine/units';
 import type { ScreenState } from './roles';
 import { measureOven, type OvenFacts } from './spec';
-import { EMPTY_CAPTION, type UpdateMessages } from './types';
+import { EMPTY_CAPTION, SHORT_CAPTIONS, type UpdateMessages } from './types';
 
 /** Playback fast-forwards from here until the pizza is done. */
 const WATCHED_FIRST_US = 9_000_000;
@@ -79,7 +79,7 @@ function drawTablet(run: SceneRun, facts: OvenFacts): Mark[] {
     },
     { type: 'text', at: at('tablet', 0, -35), text: 'Tablet' },
     ...(glyph ? [{ type: 'glyph', at: at('tablet', 0, 10), glyph, size: 66 } as const] : []),
-    { type: 'text', at: at('tablet', 0, 66), text: caption.replace('pizza ', ''), size: 18 },
+    { type: 'text', at: at('tablet', 0, 66), text: SHORT_CAPTIONS[caption] ?? caption, size: 18 },
   ];
   if (picture) {
     const tone = picture.age > 2 ? 'waiting' : undefined;

@@ -12,6 +12,14 @@ export interface Update {
 /** The caption of a picture after the pizza was taken out. */
 export const EMPTY_CAPTION = 'oven empty';
 
+/** Each picture's caption in one word. */
+export const SHORT_CAPTIONS: Readonly<Record<string, string>> = {
+  'pizza raw': 'raw',
+  'pizza done': 'done',
+  'pizza burnt': 'burnt',
+  [EMPTY_CAPTION]: 'empty',
+};
+
 export interface UpdateMessages {
   picture: Update;
   report: Update;

@@ -36,6 +36,12 @@ export const ORDER_NUMBER_OFFSET = 6;
 export const formatOrderText = (orderNumber: number, amount: number): string =>
   `order ${orderNumber}: ${amount} ${amount === 1 ? 'pizza' : 'pizzas'}, ${CARD_TEXT}`;
 
+/** Returns the amount that an eavesdropper can read, or null if it is encrypted or no longer a digit. */
+export function readAmount({ bytes, isEncrypted }: SecureOrder): number | null {
+  const amount = Number.parseInt(toText(bytes.slice(AMOUNT_OFFSET, AMOUNT_OFFSET + 1)), 10);
+  return isEncrypted || Number.isNaN(amount) ? null : amount;
+}
+
 export function encodeOrder(
   params: OrdersParams,
   { from, orderNumber }: OrderId,

@@ -4,11 +4,12 @@ import type { Json, NodeId, Operation } from '#/engine/sim';
 import { formatValue } from '#/engine/text';
 import type { ClientRequest, OperationName, RegisterContext, RegisterRole } from './types';
 
+type PendingCall = Omit<ClientRequest, 'call'>;
+
 export interface ClientState {
   /** The replica that this client sends its calls to. */
   readonly home: string;
-  /** The pending call, formatted for display; empty if there is none. */
-  pendingCall: string;
+  pendingCall: PendingCall | null;
   /** The ID of the pending call; empty if there is none. */
   call: string;
   /** The result of the last call, for display. */
@@ -32,12 +33,6 @@ function parseOperand(value: Json): { readonly key: string; readonly value: Json
   return typeof key === 'string' ? { key, value: operand } : { key: '', value };
 }
 
-const WITHDRAWAL_PREFIX = 'take ';
-
-/** Returns the amount from a formatted withdrawal, or null for other calls. */
-const parseAmount = (callLabel: string): string | null =>
-  callLabel.startsWith(WITHDRAWAL_PREFIX) ? callLabel.slice(WITHDRAWAL_PREFIX.length) : null;
-
 /** Returns the amount that a call withdraws, or 0. */
 function getWithdrawnAmount({ f, value }: Pick<ClientRequest, 'f' | 'value'>): number {
   if (f !== 'cas' || !Array.isArray(value)) return 0;
@@ -45,13 +40,14 @@ function getWithdrawnAmount({ f, value }: Pick<ClientRequest, 'f' | 'value'>): n
   return amount > 0 ? amount : 0;
 }
 
-function formatCall({ f, key, value }: Omit<ClientRequest, 'call'>): string {
+/** @param verb Replaces the operation's name. */
+function formatCall({ f, key, value }: PendingCall, verb: string = f === 'cas' ? 'change' : f): string {
   const keySuffix = key === '' ? '' : ` ${key}`;
   if (f === 'read') return `read${keySuffix}`;
   const amount = getWithdrawnAmount({ f, value });
-  if (amount > 0) return `${WITHDRAWAL_PREFIX}${amount}`;
+  if (amount > 0) return `take ${amount}`;
   const operands = Array.isArray(value) ? value.map((v) => formatValue(v)).join(' to ') : formatValue(value);
-  return `${f === 'cas' ? 'change' : f}${keySuffix} ${operands}`;
+  return `${verb}${keySuffix} ${operands}`;
 }
 
 const getTimeoutTimerName = (call: string): string => `timeout of ${call}`;
@@ -67,7 +63,7 @@ export const createClient = (
 ): RegisterRole<ClientState> => ({
   init: (ctx): ClientState => ({
     home: getHomeReplica(ctx),
-    pendingCall: '',
+    pendingCall: null,
     call: '',
     lastResult: '',
     ok: 0,
@@ -85,7 +81,7 @@ export const createClient = (
     }
     const request = { f: op.f, key, value };
     state.call = op.id;
-    state.pendingCall = formatCall(request);
+    state.pendingCall = request;
     ctx.send(state.home as NodeId, op.f, { call: op.id, ...request });
     const { timeoutUs } = ctx.params;
     if (timeoutUs > 0) ctx.after(getTimeoutTimerName(op.id), timeoutUs, op.id);
@@ -95,17 +91,18 @@ export const createClient = (
     if (message.kind !== 'answer' && message.kind !== 'rejection') return;
     const { kind, body } = message;
     const { call } = body;
-    if (call === state.call) {
-      const callLabel = state.pendingCall;
+    const { pendingCall } = state;
+    if (pendingCall && call === state.call) {
       if (kind === 'answer') {
         state.ok++;
-        state.lastResult = formatResult(callLabel, body.value);
+        state.lastResult = formatResult(pendingCall, body.value);
       } else {
         state[body.outcome === 'failed' ? 'refused' : 'unknown']++;
-        state.lastResult = parseAmount(callLabel) === null ? `${callLabel}: ${body.reason}` : 'got an error';
+        state.lastResult =
+          getWithdrawnAmount(pendingCall) > 0 ? 'got an error' : `${formatCall(pendingCall)}: ${body.reason}`;
       }
       state.call = '';
-      state.pendingCall = '';
+      state.pendingCall = null;
       if (ctx.params.timeoutUs > 0) ctx.cancel(getTimeoutTimerName(call));
     }
     if (kind === 'answer') ctx.complete(call, 'ok', { as: 'value', value: body.value });
@@ -114,20 +111,18 @@ export const createClient = (
 
   onTimer(ctx, state, timer) {
     const call = timer.data as string;
-    if (call !== state.call) return;
-    state.lastResult = `${state.pendingCall}: gave up waiting`;
+    if (!state.pendingCall || call !== state.call) return;
+    state.lastResult = `${formatCall(state.pendingCall)}: gave up waiting`;
     state.unknown++;
     state.call = '';
-    state.pendingCall = '';
+    state.pendingCall = null;
     ctx.complete(call, 'unknown', { as: 'timeout' });
   },
 
   describe(state) {
     const { home, pendingCall, lastResult, ok, refused, unknown } = state;
-    const amount = parseAmount(pendingCall);
-    const pendingLabel = amount === null ? `waits: ${pendingCall}` : `wants ${amount}`;
     return {
-      label: pendingCall !== '' ? pendingLabel : lastResult || (idleLabel ?? `asks ${home}`),
+      label: pendingCall ? formatWait(pendingCall) : lastResult || (idleLabel ?? `asks ${home}`),
       facts: [
         { name: 'asks', value: home },
         { name: 'answered', value: String(ok) },
@@ -138,13 +133,18 @@ export const createClient = (
   },
 });
 
+function formatWait(call: PendingCall): string {
+  const amount = getWithdrawnAmount(call);
+  return amount > 0 ? `wants ${amount}` : `waits: ${formatCall(call)}`;
+}
+
 /** Formats a completed call, such as "got 60" for a withdrawal. */
-function formatResult(callLabel: string, value: Json): string {
-  if (callLabel.startsWith('read'))
-    return `${callLabel}: ${Array.isArray(value) ? value.map(formatValue).join(' or ') : formatValue(value)}`;
-  if (callLabel.startsWith('add ')) return callLabel.replace('add', '+');
-  if (callLabel.startsWith('choose ')) return callLabel.replace('choose', 'chose');
-  const amount = parseAmount(callLabel);
-  if (amount !== null) return value === false ? 'got nothing' : `got ${amount}`;
-  return `${callLabel}: ${value === false ? 'no, it was another' : 'done'}`;
+function formatResult(call: PendingCall, value: Json): string {
+  if (call.f === 'read')
+    return `${formatCall(call)}: ${Array.isArray(value) ? value.map(formatValue).join(' or ') : formatValue(value)}`;
+  if (call.f === 'add') return formatCall(call, '+');
+  if (call.f === 'choose') return formatCall(call, 'chose');
+  const amount = getWithdrawnAmount(call);
+  if (amount > 0) return value === false ? 'got nothing' : `got ${amount}`;
+  return `${formatCall(call)}: ${value === false ? 'no, it was another' : 'done'}`;
 }

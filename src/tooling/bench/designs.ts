@@ -1,12 +1,12 @@
 // Compares the search of designs with the unreduced one, times the briefs' verdicts, and measures memory.
 
-import { type Arrangement, getStartArrangement, parseArrangement } from '#/course/briefs/arrangement';
-import { attackBrief } from '#/course/briefs/attack-brief';
+import { type Arrangement, getStartArrangement, parseArrangement } from '#/course/cards/briefs/arrangement';
+import { attackBrief } from '#/course/cards/briefs/attack-brief';
 import { loadCoursePuzzles } from '#/course/puzzles/course-puzzles.fixture';
 import type { LoadedBrief } from '#/course/puzzles/solution';
-import { compileDesign } from '#/engine/designs/compile-design';
-import { readCase } from '#/engine/designs/designs.fixture';
-import { checkDesign, finishSearch, searchDesign } from '#/engine/designs/search/check-design';
+import { compileDesign } from '#/engine/cards/compile-design';
+import { readCase } from '#/engine/cards/designs.fixture';
+import { checkDesign, finishSearch, searchDesign } from '#/engine/cards/search/check-design';
 import { formatNumber } from '#/engine/text';
 import { collectGarbage, median, medianRatio, type ReportRow, timeInterleaved } from './measure';
 

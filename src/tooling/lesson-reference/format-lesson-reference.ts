@@ -14,7 +14,7 @@ export const LESSON_REFERENCE_PATH = '.cache/lesson-reference.md';
 const SOURCE_ROOT = join(import.meta.dirname, '../..');
 const SCHEMA_FOLDERS = ['course/schema', 'engine/scenario/schema'].map((folder) => join(SOURCE_ROOT, folder));
 
-const DESIGN_GUIDE = '../src/engine/designs/README.md';
+const DESIGN_GUIDE = '../src/engine/cards/README.md';
 
 const INTRODUCTION = `# Lesson data reference
 
@@ -87,8 +87,6 @@ Import these builders from [\`#/course/author\`](../src/course/author/index.ts).
 | \`withoutNodes(scenario, 'C')\` | The scenario without C and its links, disk, calls and knobs |
 | \`claim.run('paid-twice', variants.lost, { text, checks })\` | A [claim](#claim) about one variant. Kinds not listed here take the form \`claim.sweep('id', { … })\` |
 | \`claim.always('id', 'linearizable', { text })\` | The property holds in every possible run. Use \`claim.notAlways\` if some run violates it |
-| \`claim.threshold('id', 'timeout', { text, over: { from, to, step }, check, rows })\` | The knob value from which a check holds |
-| \`row('Slow link', variants.slow).holdsFrom(300)\` | One of its \`rows\` |
 | \`registerHistory(0, [['Ann', 'write', 1, 0, 40], ['Bob', 'read', 0, 50, 60]])\` | A history for a picture or a question: the initial value, then each call with its value, start and end |
 | \`ask.predict('id', 'A lost reply', variants.lost, { question, pauseBefore, section, hints, reason, options, twin })\` | A [question](#question) with its id, name and variant. \`section\` is the heading of the section that explains it. Add \`isScale: true\` if the options are amounts in order, or they are shuffled. Some kinds take no variant: \`ask.fillClocks('id', 'Name', { … })\` |
 | \`option('none', 'Not at all', checks).because('…').rightIf('the request is lost', variants.other)\` | A wrong option, and a variant in which it is right (or \`.neverRight('…')\`). The correct option needs only \`.because('…')\` |

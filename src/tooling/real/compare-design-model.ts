@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import pg from 'pg';
-import { compileDesign } from '#/engine/designs/compile-design';
-import { CASE_NAMES, createDesign, readCase } from '#/engine/designs/designs.fixture';
-import type { Card, Design } from '#/engine/designs/schema';
+import { compileDesign } from '#/engine/cards/compile-design';
+import { CASE_NAMES, createDesign, readCase } from '#/engine/cards/designs.fixture';
+import type { Card, Design } from '#/engine/cards/schema';
 import { formatCount, formatList } from '#/engine/text';
 import { DesignReplay, SCHEMA } from './design-replay';
 import type { Testbed } from './testbed';

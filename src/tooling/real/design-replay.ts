@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import pg from 'pg';
-import { applyMove, type Transition } from '#/engine/designs/apply-move';
-import { listFreeMoves, type Move } from '#/engine/designs/moves';
-import { getSlot, type Program, type Statement } from '#/engine/designs/program';
+import { applyMove, type Transition } from '#/engine/cards/apply-move';
+import { listFreeMoves, type Move } from '#/engine/cards/moves';
+import { getSlot, type Program, type Statement } from '#/engine/cards/program';
 import {
   createInitialState,
   type Execution,
@@ -12,8 +12,8 @@ import {
   getAmount,
   getStep,
   type State,
-} from '#/engine/designs/state';
-import { findBlocker, isDeadlocked } from '#/engine/designs/statements';
+} from '#/engine/cards/state';
+import { findBlocker, isDeadlocked } from '#/engine/cards/statements';
 
 export const SCHEMA = 'CREATE UNLOGGED TABLE items (id int PRIMARY KEY, value jsonb NOT NULL)';
 const DEADLOCK_DETECTED = '40P01';

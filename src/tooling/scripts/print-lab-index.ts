@@ -1,7 +1,7 @@
 /** Prints what pages show of protocols, scenarios, puzzles and questions before they have loaded them, as JSON. */
 
 import { basename, dirname } from 'node:path';
-import { PREPARED_DARES } from '#/course/dares/prepared-dares';
+import { PREPARED_DARES } from '#/course/cards/dares/prepared-dares';
 import type { Replaceable } from '#/course/grading/successors';
 import { loadRawContent } from '#/course/node/load-content';
 import { parseContent } from '#/course/parse-content';

@@ -3,8 +3,8 @@
 import { lessons } from 'virtual:lessons';
 import type { ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
-import { getStartArrangement } from '#/course/briefs/arrangement';
-import { compileBrief } from '#/course/briefs/compile-brief';
+import { getStartArrangement } from '#/course/cards/briefs/arrangement';
+import { compileBrief } from '#/course/cards/briefs/compile-brief';
 import type { Brief } from '#/course/schema/puzzle';
 import { drawOverview } from '#/web/cards/bands/draw-overview';
 import { SvgShapes } from '#/web/drawing/SvgShapes';

@@ -1,4 +1,4 @@
-import type { DesignVerdict } from '#/engine/designs/judge-promises';
+import type { DesignVerdict } from '#/engine/cards/judge-promises';
 import { Disclosure } from '#/web/ui';
 
 /** What a verdict covers, and what it assumes. */

@@ -19,7 +19,6 @@ import { createQuestionPlayer } from './create-question-player';
 import { AnswerVerdict, FeedbackLine, QuestionFrame } from './QuestionFrame';
 import { QuestionRun } from './QuestionRun';
 import type { QuestionPanelProps } from './question-panel-props';
-import { splitQuestion } from './split-question';
 
 type Props = QuestionPanelProps<BreakingPoint>;
 
@@ -94,7 +93,6 @@ export function BreakingPointPanel(props: Props) {
     return () => clearTimeout(timer);
   }, [phase, hasEnded]);
   const format = (value: number) => formatWithUnit(value, question.unit);
-  const { situation, asked } = splitQuestion(question.question);
   const hint = question.hints[hintIndex];
 
   function commit(): void {
@@ -134,8 +132,8 @@ export function BreakingPointPanel(props: Props) {
     <QuestionFrame
       title={`Find the breaking point: ${question.name}`}
       renderTitle={props.renderTitle}
-      situation={<InlineCode text={situation} />}
-      question={<InlineCode text={asked} />}
+      situation={question.situation && <InlineCode text={question.situation} />}
+      question={<InlineCode text={question.question} />}
       stage={<QuestionRun player={player} playback={playback} />}
       timeline={
         attempt && (

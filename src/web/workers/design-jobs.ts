@@ -1,6 +1,6 @@
-import { attackBrief, type BriefAttempt, type BriefResult } from '#/course/briefs/attack-brief';
-import { type DesignVerdict, judgePromises } from '#/engine/designs/judge-promises';
-import type { Program } from '#/engine/designs/program';
+import { attackBrief, type BriefAttempt, type BriefResult } from '#/course/cards/briefs/attack-brief';
+import { type DesignVerdict, judgePromises } from '#/engine/cards/judge-promises';
+import type { Program } from '#/engine/cards/program';
 import type { JobContext } from './jobs';
 
 async function finish<Result>(

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { gym, photo } from '#/course/dares/broken-dares';
-import { type LoadedDare, loadDare } from '#/course/dares/dare-play';
-import { compileDesign } from '#/engine/designs/compile-design';
-import { readCase } from '#/engine/designs/designs.fixture';
+import { gym, photo } from '#/course/cards/dares/broken-dares';
+import { type LoadedDare, loadDare } from '#/course/cards/dares/dare-play';
+import { compileDesign } from '#/engine/cards/compile-design';
+import { readCase } from '#/engine/cards/designs.fixture';
 import { replayAttack } from './referee-jobs';
 
 const IN_WORKER = { report() {} };

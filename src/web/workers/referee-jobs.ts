@@ -1,11 +1,11 @@
 /** Referees attacks by hand. Judging one move can take a search of seconds. */
 
 import { MAX_MOVES } from '#/course/puzzles/play-limits';
-import { findNextMove } from '#/engine/designs/by-hand/find-next-move';
-import { getMoveId, type Position, Referee } from '#/engine/designs/by-hand/referee';
-import type { Move } from '#/engine/designs/moves';
-import type { Program } from '#/engine/designs/program';
-import { DesignError } from '#/engine/designs/schema';
+import { findNextMove } from '#/engine/cards/by-hand/find-next-move';
+import { getMoveId, type Position, Referee } from '#/engine/cards/by-hand/referee';
+import type { Move } from '#/engine/cards/moves';
+import type { Program } from '#/engine/cards/program';
+import { DesignError } from '#/engine/cards/schema';
 import type { JobContext } from './jobs';
 
 /** Without a worker, the page waits for the answer. */

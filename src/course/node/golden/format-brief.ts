@@ -1,16 +1,16 @@
-import { findFatalStep } from '#/engine/designs/find-fatal-step';
-import { finishSearch } from '#/engine/designs/search/check-design';
+import { findFatalStep } from '#/engine/cards/find-fatal-step';
+import { finishSearch } from '#/engine/cards/search/check-design';
 import {
   type Arrangement,
   formatArrangement,
   getStartArrangement,
   listNeedlessCards,
   parseArrangement,
-} from '../../briefs/arrangement';
-import { attackBrief } from '../../briefs/attack-brief';
-import { compileBrief } from '../../briefs/compile-brief';
-import { explainHarm } from '../../briefs/explain-harm';
-import { Narrator } from '../../briefs/narrator';
+} from '../../cards/briefs/arrangement';
+import { attackBrief } from '../../cards/briefs/attack-brief';
+import { compileBrief } from '../../cards/briefs/compile-brief';
+import { explainHarm } from '../../cards/briefs/explain-harm';
+import { Narrator } from '../../cards/briefs/narrator';
 import type { Solution } from '../../puzzles/solution';
 import type { Brief } from '../../schema/puzzle';
 

@@ -1,6 +1,7 @@
 /** Formats a question with its key and its feedback, so that a reader can see whether they agree. */
 
 import { formatAccepted, getSides } from '../../grading/breaking-point';
+import { formatQuestionText } from '../../grading/format-question-text';
 import type { Question } from '../../schema/quiz';
 
 const formatOption = (isCorrect: boolean, text: string, because?: string): string =>
@@ -17,7 +18,7 @@ function formatAnswers(question: Question): readonly string[] {
       if (!twin) return lines;
       return [
         ...lines,
-        `twin: ${twin.question}`,
+        `twin: ${formatQuestionText(twin)}`,
         ...twin.options.map(({ id, text }) =>
           id === twin.key ? formatOption(true, text, twin.because) : formatOption(false, text),
         ),
@@ -47,7 +48,7 @@ export function formatQuestion(question: Question): string {
   const exhibit = 'exhibit' in question ? question.exhibit?.text.split('\n') : undefined;
   return [
     `# question ${question.id}`,
-    question.question,
+    formatQuestionText(question),
     ...(exhibit ?? []).map((line) => `  | ${line}`.trimEnd()),
     ...formatAnswers(question),
     `reason: ${question.reason}`,

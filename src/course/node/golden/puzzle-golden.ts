@@ -3,7 +3,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { SimulationError } from '#/engine/sim';
-import { getBriefDigest } from '../../briefs/solve-brief';
+import { getBriefDigest } from '../../cards/briefs/solve-brief';
 import type { CasePlays } from '../../puzzles/audit-break';
 import { getPuzzleDigest } from '../../puzzles/compute-solution';
 import { loadModule } from '../../puzzles/load-module';

@@ -15,8 +15,8 @@ type SeriesOptions = {
 } & (
   | /** A load measure, for the users or at one node. */
   { readonly measure: MeasureName; readonly node?: string }
-  /** The number of matching events in each step, or up to its end. */
-  | { readonly count: Pattern; readonly isCumulative?: boolean }
+  /** The number of matching events in each step. */
+  | { readonly count: Pattern }
   /** Any fact of the run, at the end of each step. */
   | { readonly getValue: (run: PictureRun, atUs: number) => number | null }
 );
@@ -60,8 +60,7 @@ function createSampler(
       .getEntries(series.count)
       .filter((entry) => matchesPattern(series.count, entry))
       .map(({ at }) => at);
-    return (fromUs, untilUs) =>
-      times.filter((at) => at < untilUs && (series.isCumulative || at >= fromUs)).length;
+    return (fromUs, untilUs) => times.filter((at) => at >= fromUs && at < untilUs).length;
   }
   const { metrics } = run.finished;
   if (!metrics) throw new Error('The protocol reports no load metrics.');

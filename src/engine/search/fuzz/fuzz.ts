@@ -9,9 +9,11 @@ import { shrink } from '../shrink/shrink';
 import {
   type CheckOptions,
   type FuzzCase,
+  formatUndecided,
   type Property,
   runTrial,
   type TrialResult,
+  type UndecidedProperty,
   type Violation,
 } from '../trial';
 import { generateSchedule, perturbTrial } from './fault-schedule';
@@ -66,8 +68,8 @@ export interface FuzzResult {
   /** The number of schedules that passed. */
   readonly schedules: number;
   readonly events: number;
-  /** The distinct errors of properties that could not be decided. */
-  readonly undecided: readonly string[];
+  /** Without repeats. */
+  readonly undecided: readonly UndecidedProperty[];
 }
 
 /** While shrinking, safety is checked about this many times per run, or after every event in shorter runs. */
@@ -88,20 +90,20 @@ export function* fuzz(options: FuzzOptions): Generator<FuzzProgress, FuzzResult>
     properties,
     interval: Math.max(1, Math.floor(baselineEvents / CHECKS_PER_RUN)),
   };
-  const undecided = new Set<string>();
+  const undecided = new Map<string, UndecidedProperty>();
   let events = 0;
   for (let scheduleIndex = 0; scheduleIndex < schedules; scheduleIndex++) {
     const schedule = generateSchedule(nemesis, seed, scheduleIndex);
     yield { phase: 'searching', schedules: scheduleIndex, events, steps: schedule.faults.length };
     const result = runTrial(createConfig({ seed: schedule.seed, calls }), protocol, schedule.faults, checks);
     events += result.events;
-    for (const reason of result.undecided) undecided.add(reason);
+    for (const item of result.undecided) undecided.set(formatUndecided(item), item);
     if (result.violation === null) continue;
     const firstFailure = { scheduleIndex, result, trial: toTrial(schedule.seed, result, calls) };
     const counterexample = yield* minimize(options, nemesis, checks, firstFailure, events);
-    return { counterexample, schedules: scheduleIndex, events, undecided: [...undecided] };
+    return { counterexample, schedules: scheduleIndex, events, undecided: [...undecided.values()] };
   }
-  return { counterexample: null, schedules, events, undecided: [...undecided] };
+  return { counterexample: null, schedules, events, undecided: [...undecided.values()] };
 }
 
 interface Failure {

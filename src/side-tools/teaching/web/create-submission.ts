@@ -1,5 +1,5 @@
 import { puzzles } from 'virtual:lesson-puzzle-index';
-import { listTriedDesigns } from '#/course/briefs/saved-designs';
+import { listTriedDesigns } from '#/course/cards/briefs/saved-designs';
 import { findCurrent, listIds } from '#/course/grading/successors';
 import {
   getLessonProgress,

@@ -1,9 +1,9 @@
 /** Draws stores, queues and outside services. Each has room for its fullest moment, so that nothing moves during a replay. */
 
+import { listParts } from '#/engine/cards/compile-flow';
+import type { Program } from '#/engine/cards/program';
+import { listFacts } from '#/engine/cards/promises';
 import type { NodePlace } from '#/engine/contracts';
-import { listParts } from '#/engine/designs/compile-flow';
-import type { Program } from '#/engine/designs/program';
-import { listFacts } from '#/engine/designs/promises';
 import { move } from '#/web/drawing/geometry';
 import { group, type Shape } from '#/web/drawing/shapes';
 import { drawBody, getColours } from '#/web/stage/marks/draw-marks';

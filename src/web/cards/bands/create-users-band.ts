@@ -1,8 +1,8 @@
 /** Draws the users, and between them the harm at the end of a run: two people, one pizza. */
 
+import type { Answer } from '#/engine/cards/schema';
+import type { UserState } from '#/engine/cards/state';
 import type { Mood, NodePlace, Point } from '#/engine/contracts';
-import type { Answer } from '#/engine/designs/schema';
-import type { UserState } from '#/engine/designs/state';
 import { move } from '#/web/drawing/geometry';
 import { drawPerson } from '#/web/drawing/people';
 import { arrowPath, boxPath, drawGlyph, group, path, type Shape } from '#/web/drawing/shapes';

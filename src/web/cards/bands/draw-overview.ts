@@ -1,5 +1,5 @@
+import { listParts } from '#/engine/cards/compile-flow';
 import type { NodePlace, Point } from '#/engine/contracts';
-import { listParts } from '#/engine/designs/compile-flow';
 import { group, path, polylinePath, type Shape } from '#/web/drawing/shapes';
 import { drawBody } from '#/web/stage/marks/draw-marks';
 import type { Band } from '../replay/stage-source';

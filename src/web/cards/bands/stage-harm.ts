@@ -1,11 +1,11 @@
 /** The harm as people and things. An author chooses the words and may choose the thing, but the state counts it. */
 
 import type { Reaction } from '#/course/schema/puzzle';
+import { NO_USER } from '#/engine/cards/program';
+import { listFacts, lookUp } from '#/engine/cards/promises';
+import type { Answer } from '#/engine/cards/schema';
+import { countEffects } from '#/engine/cards/state';
 import type { GlyphName } from '#/engine/contracts';
-import { NO_USER } from '#/engine/designs/program';
-import { listFacts, lookUp } from '#/engine/designs/promises';
-import type { Answer } from '#/engine/designs/schema';
-import { countEffects } from '#/engine/designs/state';
 import { formatRow, getOwn, shorten } from '../replay/stage-words';
 import { listHarmedThings, listHarmedUsers, type Moment, type Thing } from './stage-tokens';
 

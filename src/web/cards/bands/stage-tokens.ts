@@ -1,11 +1,11 @@
 /** Says what each part of a design holds in a state, and which of that is harm. */
 
+import { getActor, type RunEvent } from '#/engine/cards/describe-run';
+import { NO_USER, type Program, type Slot } from '#/engine/cards/program';
+import { listFactItems, listFacts, matchesFacts, type Property } from '#/engine/cards/promises';
+import type { Fact } from '#/engine/cards/schema';
+import { countEffects, type Row, type State } from '#/engine/cards/state';
 import type { SceneTone, Token } from '#/engine/contracts';
-import { getActor, type RunEvent } from '#/engine/designs/describe-run';
-import { NO_USER, type Program, type Slot } from '#/engine/designs/program';
-import { listFactItems, listFacts, matchesFacts, type Property } from '#/engine/designs/promises';
-import type { Fact } from '#/engine/designs/schema';
-import { countEffects, type Row, type State } from '#/engine/designs/state';
 import {
   dropArticle,
   formatKey,

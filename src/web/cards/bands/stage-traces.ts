@@ -1,7 +1,7 @@
 /** What a part doesn't hold, but almost did or once did. The state alone can't show why a run ended as it did. */
 
-import { getActor, type RunEvent } from '#/engine/designs/describe-run';
-import { type Execution, evaluate } from '#/engine/designs/state';
+import { getActor, type RunEvent } from '#/engine/cards/describe-run';
+import { type Execution, evaluate } from '#/engine/cards/state';
 import { formatRow, getStepKey, shorten } from '../replay/stage-words';
 import { formatSlotRow, listLocks, type Moment } from './stage-tokens';
 

@@ -14,9 +14,9 @@ import {
 } from '@dnd-kit/core';
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { BEGIN, countFreeSlots, getCard, isRequired, listTray } from '#/course/briefs/arrangement';
+import { BEGIN, countFreeSlots, getCard, isRequired, listTray } from '#/course/cards/briefs/arrangement';
 import type { Brief, BriefFlow } from '#/course/schema/puzzle';
-import type { Attack } from '#/engine/designs/search/attacks';
+import type { Attack } from '#/engine/cards/search/attacks';
 import { formatCount } from '#/engine/text';
 import { Button, cx, useAnnouncement } from '#/web/ui';
 import styles from './CardBoard.module.css';

@@ -1,9 +1,9 @@
 import { useDraggable } from '@dnd-kit/core';
 import { type ReactNode, useEffect, useRef } from 'react';
-import { getCard } from '#/course/briefs/arrangement';
+import { getCard } from '#/course/cards/briefs/arrangement';
 import type { BriefFlow, Deck } from '#/course/schema/puzzle';
+import { getItemName, isStoreCard, listParts } from '#/engine/cards/compile-flow';
 import type { GlyphName } from '#/engine/contracts';
-import { getItemName, isStoreCard, listParts } from '#/engine/designs/compile-flow';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { drawGlyph } from '#/web/drawing/shapes';
 import { CloseIcon, cx, GripIcon, IconButton, PlusIcon, VisuallyHidden } from '#/web/ui';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { COMMIT, isInTransaction } from '#/course/briefs/arrangement';
+import { COMMIT, isInTransaction } from '#/course/cards/briefs/arrangement';
 import type { BriefFlow } from '#/course/schema/puzzle';
 import { cx } from '#/web/ui';
 import styles from './CardBoard.module.css';

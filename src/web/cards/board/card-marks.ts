@@ -1,15 +1,15 @@
 /** Puts the failures of a report on a brief's cards. */
 
-import type { Arrangement } from '#/course/briefs/arrangement';
-import { findCardId } from '#/course/briefs/compile-brief';
-import { explainHarm } from '#/course/briefs/explain-harm';
+import type { Arrangement } from '#/course/cards/briefs/arrangement';
+import { findCardId } from '#/course/cards/briefs/compile-brief';
+import { explainHarm } from '#/course/cards/briefs/explain-harm';
 import type { Brief } from '#/course/schema/puzzle';
-import { getActor, type RunEvent } from '#/engine/designs/describe-run';
-import { isFailure } from '#/engine/designs/moves';
-import type { Program } from '#/engine/designs/program';
-import type { Attack, FailureMark } from '#/engine/designs/search/attacks';
-import { getFailureSite } from '#/engine/designs/search/state-space';
-import { getStep } from '#/engine/designs/state';
+import { getActor, type RunEvent } from '#/engine/cards/describe-run';
+import { isFailure } from '#/engine/cards/moves';
+import type { Program } from '#/engine/cards/program';
+import type { Attack, FailureMark } from '#/engine/cards/search/attacks';
+import { getFailureSite } from '#/engine/cards/search/state-space';
+import { getStep } from '#/engine/cards/state';
 import { capitalize, formatList } from '#/engine/text';
 import { KEY_STEP_LABELS } from '../replay/key-step';
 import { BRIEF_FAILURE_LABELS } from '../replay/stage-words';

@@ -1,5 +1,5 @@
-import { formatStep } from '#/engine/designs/format-design';
-import type { Program } from '#/engine/designs/program';
+import { formatStep } from '#/engine/cards/format-design';
+import type { Program } from '#/engine/cards/program';
 import { asksForLock, type CardRow } from './card-rows';
 
 /** Lists a row for each step of a design's first flow, for a design that has no deck. */

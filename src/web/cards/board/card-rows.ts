@@ -1,10 +1,10 @@
 /** A design's cards as flat rows, which a replay can mark. */
 
-import { type Arrangement, getCard, isInTransaction } from '#/course/briefs/arrangement';
-import { findCardId } from '#/course/briefs/compile-brief';
+import { type Arrangement, getCard, isInTransaction } from '#/course/cards/briefs/arrangement';
+import { findCardId } from '#/course/cards/briefs/compile-brief';
 import type { Deck } from '#/course/schema/puzzle';
-import type { Program, Step } from '#/engine/designs/program';
-import type { Card } from '#/engine/designs/schema';
+import type { Program, Step } from '#/engine/cards/program';
+import type { Card } from '#/engine/cards/schema';
 
 export interface CardRow {
   readonly text: string;

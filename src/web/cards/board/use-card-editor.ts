@@ -9,7 +9,7 @@ import {
   isValidOrder,
   placeCard,
   removeCard,
-} from '#/course/briefs/arrangement';
+} from '#/course/cards/briefs/arrangement';
 import type { Brief, BriefFlow } from '#/course/schema/puzzle';
 import { announce } from '#/web/ui';
 

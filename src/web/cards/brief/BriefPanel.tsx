@@ -1,10 +1,10 @@
 /** A brief: the learner arranges cards, watches the search attack them, and says why the design that holds is safe. */
 
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
-import { describeLateReply, getCard, listNeedlessCards } from '#/course/briefs/arrangement';
-import type { Rematch } from '#/course/briefs/play-rematch';
-import { DARES_TITLE } from '#/course/dares/dare';
-import type { DesignVerdict } from '#/engine/designs/judge-promises';
+import { describeLateReply, getCard, listNeedlessCards } from '#/course/cards/briefs/arrangement';
+import type { Rematch } from '#/course/cards/briefs/play-rematch';
+import { DARES_TITLE } from '#/course/cards/dares/dare';
+import type { DesignVerdict } from '#/engine/cards/judge-promises';
 import { formatList } from '#/engine/text';
 import { PuzzleBand } from '#/web/puzzle/frame/bands';
 import { HelpButtons } from '#/web/puzzle/frame/HelpButtons';

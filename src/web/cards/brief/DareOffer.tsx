@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { DARES_TITLE, type Dare } from '#/course/dares/dare';
+import { DARES_TITLE, type Dare } from '#/course/cards/dares/dare';
 import { Link } from '#/web/router';
 import { getPreparedDarePath } from '../dare/dare-link';
 import styles from './DareOffer.module.css';
@@ -8,7 +8,7 @@ import styles from './DareOffer.module.css';
 export function DareOffer({ briefId }: { briefId: string }) {
   const [dares, setDares] = useState<readonly Dare[]>([]);
   useEffect(() => {
-    import('#/course/dares/prepared-dares').then(
+    import('#/course/cards/dares/prepared-dares').then(
       ({ PREPARED_DARES }) => setDares(PREPARED_DARES.filter((dare) => dare.briefId === briefId)),
       // A dare's page needs the same chunk, so its link wouldn't open either.
       () => setDares([]),

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import { loadSharedDare } from '#/course/dares/dare-play';
+import { loadSharedDare } from '#/course/cards/dares/dare-play';
 import type { LoadedBrief, SavedPlay } from '#/course/puzzles/solution';
 import type { BriefPanelProps } from '#/web/puzzle/puzzle-panel-props';
 import { Button } from '#/web/ui';

@@ -1,7 +1,7 @@
 /** What a brief's panel shows. The learner's designs are the page's. */
 
 import { assign, setup } from 'xstate';
-import type { Attack } from '#/engine/designs/search/attacks';
+import type { Attack } from '#/engine/cards/search/attacks';
 
 interface BriefContext {
   /** The solution takes the board for a while, and leaves the learner's design as it is. */

@@ -2,16 +2,16 @@
 
 import { useMachine } from '@xstate/react';
 import { useMemo } from 'react';
-import { formatArrangement, getStartArrangement, parseArrangement } from '#/course/briefs/arrangement';
-import { compileBrief } from '#/course/briefs/compile-brief';
-import { explainHarm } from '#/course/briefs/explain-harm';
-import { Narrator } from '#/course/briefs/narrator';
+import { formatArrangement, getStartArrangement, parseArrangement } from '#/course/cards/briefs/arrangement';
+import { compileBrief } from '#/course/cards/briefs/compile-brief';
+import { explainHarm } from '#/course/cards/briefs/explain-harm';
+import { Narrator } from '#/course/cards/briefs/narrator';
 import {
   getCurrentDesign,
   listTriedDesigns,
   withDraft,
   withTriedDesign,
-} from '#/course/briefs/saved-designs';
+} from '#/course/cards/briefs/saved-designs';
 import { isSolvedBy } from '#/course/puzzles/solution';
 import { recordShownSolution } from '#/web/puzzle/frame/help';
 import type { BriefPanelProps } from '#/web/puzzle/puzzle-panel-props';

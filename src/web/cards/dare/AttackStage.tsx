@@ -1,9 +1,9 @@
 import { useRef, useState } from 'react';
-import type { Choice } from '#/engine/designs/by-hand/choices';
-import { getMoveId } from '#/engine/designs/by-hand/referee';
-import type { Move } from '#/engine/designs/moves';
-import type { Slot } from '#/engine/designs/program';
-import { getFlow } from '#/engine/designs/state';
+import type { Choice } from '#/engine/cards/by-hand/choices';
+import { getMoveId } from '#/engine/cards/by-hand/referee';
+import type { Move } from '#/engine/cards/moves';
+import type { Slot } from '#/engine/cards/program';
+import { getFlow } from '#/engine/cards/state';
 import { capitalize } from '#/engine/text';
 import { CloseIcon, Menu, type MenuHandle, PlayIcon } from '#/web/ui';
 import { DesignStage, type DesignStageProps } from '../replay/DesignStage';

@@ -1,5 +1,5 @@
-import type { Choice } from '#/engine/designs/by-hand/choices';
-import { getMoveId } from '#/engine/designs/by-hand/referee';
+import type { Choice } from '#/engine/cards/by-hand/choices';
+import { getMoveId } from '#/engine/cards/by-hand/referee';
 import { Button, Menu, PlayIcon } from '#/web/ui';
 import styles from './Dare.module.css';
 

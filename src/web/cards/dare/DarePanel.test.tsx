@@ -1,8 +1,8 @@
 import { renderToString } from 'react-dom/server';
 import { expect, it } from 'vitest';
-import type { Dare } from '#/course/dares/dare';
-import { type LoadedDare, loadDare } from '#/course/dares/dare-play';
-import { PREPARED_DARES } from '#/course/dares/prepared-dares';
+import type { Dare } from '#/course/cards/dares/dare';
+import { type LoadedDare, loadDare } from '#/course/cards/dares/dare-play';
+import { PREPARED_DARES } from '#/course/cards/dares/prepared-dares';
 import { DarePanel } from './DarePanel';
 
 const render = (dare: Dare) =>

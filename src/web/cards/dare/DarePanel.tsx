@@ -1,12 +1,12 @@
 /** "Safe, or broken?": the learner guesses, attacks the design by hand, and may change their mind. */
 
 import { type ReactNode, useEffect, useRef } from 'react';
-import { explainHarm } from '#/course/briefs/explain-harm';
-import { DARES_TITLE } from '#/course/dares/dare';
-import { getMoveId, type Position, RUN_TO_END } from '#/engine/designs/by-hand/referee';
-import type { DesignVerdict } from '#/engine/designs/judge-promises';
-import type { Property } from '#/engine/designs/promises';
-import { DEFAULT_MAX_FAILURES } from '#/engine/designs/search/check-design';
+import { explainHarm } from '#/course/cards/briefs/explain-harm';
+import { DARES_TITLE } from '#/course/cards/dares/dare';
+import { getMoveId, type Position, RUN_TO_END } from '#/engine/cards/by-hand/referee';
+import type { DesignVerdict } from '#/engine/cards/judge-promises';
+import type { Property } from '#/engine/cards/promises';
+import { DEFAULT_MAX_FAILURES } from '#/engine/cards/search/check-design';
 import { formatCount } from '#/engine/text';
 import { TitleBand } from '#/web/puzzle/frame/bands';
 import { PuzzleFrame } from '#/web/puzzle/frame/PuzzleFrame';

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { createActor, fromPromise, waitFor } from 'xstate';
-import { loadDare } from '#/course/dares/dare-play';
-import { PREPARED_DARES } from '#/course/dares/prepared-dares';
+import { loadDare } from '#/course/cards/dares/dare-play';
+import { PREPARED_DARES } from '#/course/cards/dares/prepared-dares';
 import type { SavedPlay } from '#/course/puzzles/solution';
-import { Referee } from '#/engine/designs/by-hand/referee';
-import { judgePromises } from '#/engine/designs/judge-promises';
-import { checkDesign, finishSearch } from '#/engine/designs/search/check-design';
+import { Referee } from '#/engine/cards/by-hand/referee';
+import { judgePromises } from '#/engine/cards/judge-promises';
+import { checkDesign, finishSearch } from '#/engine/cards/search/check-design';
 import { type DareInput, dareMachine } from './dare-machine';
 import { toRuling } from './use-referee';
 

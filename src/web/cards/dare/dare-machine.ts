@@ -4,12 +4,12 @@
  */
 
 import { assign, fromPromise, setup } from 'xstate';
-import { isDareSolved, type LoadedDare, splitMoves } from '#/course/dares/dare-play';
+import { isDareSolved, type LoadedDare, splitMoves } from '#/course/cards/dares/dare-play';
 import { MAX_MOVES } from '#/course/puzzles/play-limits';
 import type { SavedPlay } from '#/course/puzzles/solution';
-import type { Position } from '#/engine/designs/by-hand/referee';
-import type { DesignVerdict } from '#/engine/designs/judge-promises';
-import type { Program } from '#/engine/designs/program';
+import type { Position } from '#/engine/cards/by-hand/referee';
+import type { DesignVerdict } from '#/engine/cards/judge-promises';
+import type { Program } from '#/engine/cards/program';
 import { askReferee, type Ruling, toRuling } from './use-referee';
 
 /** The first hint says where to look. The second gives an attack, move by move. */

@@ -2,13 +2,13 @@
 
 import { useMachine } from '@xstate/react';
 import { useEffect, useLayoutEffect, useMemo } from 'react';
-import { explainHarm } from '#/course/briefs/explain-harm';
-import { Narrator } from '#/course/briefs/narrator';
-import { isDareSolved, REVEAL, splitMoves } from '#/course/dares/dare-play';
+import { explainHarm } from '#/course/cards/briefs/explain-harm';
+import { Narrator } from '#/course/cards/briefs/narrator';
+import { isDareSolved, REVEAL, splitMoves } from '#/course/cards/dares/dare-play';
 import type { SavedPlay } from '#/course/puzzles/solution';
-import { listChoices } from '#/engine/designs/by-hand/choices';
-import { getMoveId } from '#/engine/designs/by-hand/referee';
-import { describeRun } from '#/engine/designs/describe-run';
+import { listChoices } from '#/engine/cards/by-hand/choices';
+import { getMoveId } from '#/engine/cards/by-hand/referee';
+import { describeRun } from '#/engine/cards/describe-run';
 import { createQuotedFormat } from '../replay/stage-words';
 import { useReplay } from '../replay/use-replay';
 import { useDesignJob } from '../use-design-job';

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { Position } from '#/engine/designs/by-hand/referee';
+import type { Position } from '#/engine/cards/by-hand/referee';
 import type * as refereeJobs from '#/web/workers/referee-jobs';
 import { JobTimeoutError, WorkerClient } from '#/web/workers/worker-client';
 

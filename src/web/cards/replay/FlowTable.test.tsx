@@ -1,9 +1,9 @@
 import { renderToString } from 'react-dom/server';
 import { expect, it } from 'vitest';
-import { Referee } from '#/engine/designs/by-hand/referee';
-import { compileDesign } from '#/engine/designs/compile-design';
-import { describeRun } from '#/engine/designs/describe-run';
-import { createDesign } from '#/engine/designs/designs.fixture';
+import { Referee } from '#/engine/cards/by-hand/referee';
+import { compileDesign } from '#/engine/cards/compile-design';
+import { describeRun } from '#/engine/cards/describe-run';
+import { createDesign } from '#/engine/cards/designs.fixture';
 import { listStepRows } from '../board/card-rows.fixture';
 import { FlowTable } from './FlowTable';
 import { useReplay } from './use-replay';

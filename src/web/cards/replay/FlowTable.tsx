@@ -1,9 +1,9 @@
 /** A flow's cards while they run. Each execution's marker moves down a lane, and leaves behind what it found. */
 
 import { type ReactNode, useMemo } from 'react';
-import { listAffected, type RunDescription, type RunEvent } from '#/engine/designs/describe-run';
-import type { Program } from '#/engine/designs/program';
-import { type Execution, getFlow, getStep } from '#/engine/designs/state';
+import { listAffected, type RunDescription, type RunEvent } from '#/engine/cards/describe-run';
+import type { Program } from '#/engine/cards/program';
+import { type Execution, getFlow, getStep } from '#/engine/cards/state';
 import { drawPerson } from '#/web/drawing/people';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { drawGlyph, type Shape } from '#/web/drawing/shapes';

@@ -1,7 +1,7 @@
 /** The parts of a frame that tell and control a design's run. */
 
 import type { ReactNode } from 'react';
-import type { RunDescription } from '#/engine/designs/describe-run';
+import type { RunDescription } from '#/engine/cards/describe-run';
 import { PlayButton, SkipButton } from '#/web/puzzle/playback/playback';
 import { ChevronLeftIcon, ChevronRightIcon, cx, IconButton, useAnnouncement } from '#/web/ui';
 import styles from './DesignStage.module.css';

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { when } from '#/course/author/briefs';
-import { Referee } from '#/engine/designs/by-hand/referee';
-import { compileDesign } from '#/engine/designs/compile-design';
-import { describeRun } from '#/engine/designs/describe-run';
-import { createDesign } from '#/engine/designs/designs.fixture';
-import type { Card, Design } from '#/engine/designs/schema';
+import { Referee } from '#/engine/cards/by-hand/referee';
+import { compileDesign } from '#/engine/cards/compile-design';
+import { describeRun } from '#/engine/cards/describe-run';
+import { createDesign } from '#/engine/cards/designs.fixture';
+import type { Card, Design } from '#/engine/cards/schema';
 import { getContents } from '../bands/create-parts-band';
 import { describeHarm } from '../bands/stage-harm';
 import { listStepRows } from '../board/card-rows.fixture';

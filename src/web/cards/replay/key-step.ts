@@ -1,6 +1,6 @@
-import type { RunDescription, RunEvent } from '#/engine/designs/describe-run';
-import { type FatalStep, findFatalStep } from '#/engine/designs/find-fatal-step';
-import type { Slot } from '#/engine/designs/program';
+import type { RunDescription, RunEvent } from '#/engine/cards/describe-run';
+import { type FatalStep, findFatalStep } from '#/engine/cards/find-fatal-step';
+import type { Slot } from '#/engine/cards/program';
 import { capitalize } from '#/engine/text';
 import { describeLane } from './stage-lanes';
 import type { StageSource } from './stage-source';

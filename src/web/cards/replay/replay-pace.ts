@@ -1,6 +1,6 @@
 /** How long each event of a replay takes. Routine is quick, so that a failure and its consequence stand out. */
 
-import { getActor, type RunEvent } from '#/engine/designs/describe-run';
+import { getActor, type RunEvent } from '#/engine/cards/describe-run';
 
 const ROUTINE = { flightMs: 420, pauseMs: 480 };
 const NOTABLE = { flightMs: 850, pauseMs: 1900 };

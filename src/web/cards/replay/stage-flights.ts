@@ -1,8 +1,8 @@
 /** The messages that travel between the cards and the users or parts. The running card says what they mean. */
 
-import { getActor, type RunEvent } from '#/engine/designs/describe-run';
-import type { Step } from '#/engine/designs/program';
-import { getFlow, getStep } from '#/engine/designs/state';
+import { getActor, type RunEvent } from '#/engine/cards/describe-run';
+import type { Step } from '#/engine/cards/program';
+import { getFlow, getStep } from '#/engine/cards/state';
 import type { Shape } from '#/web/drawing/shapes';
 import { drawLostMessage, drawMessage } from '#/web/stage/motion/draw-message';
 import type { Leg } from './replay-pace';

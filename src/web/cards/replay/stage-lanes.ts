@@ -1,10 +1,10 @@
 /** Says how far each execution has come through its cards, and what it found on the way. Each has a lane beside them. */
 
-import { listAffected, type RunDescription, type RunEvent } from '#/engine/designs/describe-run';
-import type { Step } from '#/engine/designs/program';
-import type { FailureKind } from '#/engine/designs/schema';
-import { type Execution, getFlow, getStep, type State } from '#/engine/designs/state';
-import { findBlocker } from '#/engine/designs/statements';
+import { listAffected, type RunDescription, type RunEvent } from '#/engine/cards/describe-run';
+import type { Step } from '#/engine/cards/program';
+import type { FailureKind } from '#/engine/cards/schema';
+import { type Execution, getFlow, getStep, type State } from '#/engine/cards/state';
+import { findBlocker } from '#/engine/cards/statements';
 import { asksForLock, type CardRow } from '../board/card-rows';
 import { formatRow, getStepKey, shorten, type Wording } from './stage-words';
 

@@ -1,8 +1,8 @@
 import type { Reaction } from '#/course/schema/puzzle';
+import type { RunDescription } from '#/engine/cards/describe-run';
+import type { Property } from '#/engine/cards/promises';
+import { createInitialState } from '#/engine/cards/state';
 import type { NodePlace } from '#/engine/contracts';
-import type { RunDescription } from '#/engine/designs/describe-run';
-import type { Property } from '#/engine/designs/promises';
-import { createInitialState } from '#/engine/designs/state';
 import type { Shape } from '#/web/drawing/shapes';
 import type { Moment } from '../bands/stage-tokens';
 import type { Wording } from './stage-words';

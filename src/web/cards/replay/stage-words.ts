@@ -1,10 +1,10 @@
 /** Short names for the values and keys on a design's stage. */
 
 import type { Brief, Looks } from '#/course/schema/puzzle';
-import type { ValueFormat } from '#/engine/designs/describe-step';
-import type { Program, Step } from '#/engine/designs/program';
-import type { FailureKind } from '#/engine/designs/schema';
-import { type Execution, getFlow, type Value } from '#/engine/designs/state';
+import type { ValueFormat } from '#/engine/cards/describe-step';
+import type { Program, Step } from '#/engine/cards/program';
+import type { FailureKind } from '#/engine/cards/schema';
+import { type Execution, getFlow, type Value } from '#/engine/cards/state';
 
 const MAX_NAME_LENGTH = 28;
 

@@ -3,7 +3,7 @@
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lesson-search';
 import { loadSections } from 'virtual:search-passages';
-import { PREPARED_DARES } from '#/course/dares/prepared-dares';
+import { PREPARED_DARES } from '#/course/cards/dares/prepared-dares';
 import { DRILLS, getDrillPath } from '#/course/drills/drills';
 import { getExplanationAnchor, getPuzzleAnchor } from '#/course/heading-id';
 import type { Passage, Section } from '#/course/passage';

@@ -1,5 +1,5 @@
-import { getProgressId } from '#/course/dares/dare';
-import { PREPARED_DARES } from '#/course/dares/prepared-dares';
+import { getProgressId } from '#/course/cards/dares/dare';
+import { PREPARED_DARES } from '#/course/cards/dares/prepared-dares';
 import { getPreparedDarePath } from '#/web/cards/dare/dare-link';
 import { emptyProgress, getPuzzleMark, useAllProgress } from '#/web/progress';
 import styles from './DareList.module.css';

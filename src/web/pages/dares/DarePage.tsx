@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import { type Dare, getProgressId } from '#/course/dares/dare';
-import { type LoadedDare, loadDare } from '#/course/dares/dare-play';
-import { PREPARED_DARES } from '#/course/dares/prepared-dares';
+import { type Dare, getProgressId } from '#/course/cards/dares/dare';
+import { type LoadedDare, loadDare } from '#/course/cards/dares/dare-play';
+import { PREPARED_DARES } from '#/course/cards/dares/prepared-dares';
 import { getPreparedDarePath } from '#/web/cards/dare/dare-link';
 import { findPlace } from '#/web/pages/puzzles/puzzle-list';
 import { Link } from '#/web/router';

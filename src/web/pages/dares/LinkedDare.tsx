@@ -1,5 +1,5 @@
 import { type ComponentProps, useMemo } from 'react';
-import { RUN_TO_END } from '#/engine/designs/by-hand/referee';
+import { RUN_TO_END } from '#/engine/cards/by-hand/referee';
 import { DarePanel } from '#/web/cards/dare/DarePanel';
 import { parseDareHash } from '#/web/cards/dare/dare-link';
 import { toRuling, useReferee } from '#/web/cards/dare/use-referee';

@@ -1,5 +1,5 @@
-import { getProgressId } from '#/course/dares/dare';
-import { isDareUnaided, type LoadedDare } from '#/course/dares/dare-play';
+import { getProgressId } from '#/course/cards/dares/dare';
+import { isDareUnaided, type LoadedDare } from '#/course/cards/dares/dare-play';
 import type { SavedPlay } from '#/course/puzzles/solution';
 import { NextButton } from '#/web/pages/puzzles/NextButton';
 import type { Destination } from '#/web/pages/puzzles/puzzle-order';

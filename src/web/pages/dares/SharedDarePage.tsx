@@ -1,7 +1,7 @@
 /** The design in the address, from a brief. Without a design, the page lists the prepared dares. */
 
 import { useEffect, useState } from 'react';
-import { DARES_TITLE } from '#/course/dares/dare';
+import { DARES_TITLE } from '#/course/cards/dares/dare';
 import { useHash } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
 import { Notice } from '#/web/ui';

@@ -1,6 +1,6 @@
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import type { ComponentProps } from 'react';
-import { loadSharedDare } from '#/course/dares/dare-play';
+import { loadSharedDare } from '#/course/cards/dares/dare-play';
 import { MAX_MOVE_LENGTH } from '#/course/puzzles/play-limits';
 import { getDarePath, parseDareHash } from '#/web/cards/dare/dare-link';
 import { cacheLesson } from '#/web/pages/lesson/lesson-download';

@@ -1,4 +1,4 @@
-import { listCards } from '#/course/briefs/arrangement';
+import { listCards } from '#/course/cards/briefs/arrangement';
 import { findSlider } from '#/course/puzzles/live';
 import type { Choice, LivePuzzle, Puzzle } from '#/course/schema/puzzle';
 import { attachUnits } from '#/web/ui';

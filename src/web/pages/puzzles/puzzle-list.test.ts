@@ -1,6 +1,6 @@
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import { expect, it } from 'vitest';
-import { PREPARED_DARES } from '#/course/dares/prepared-dares';
+import { PREPARED_DARES } from '#/course/cards/dares/prepared-dares';
 import { topics } from '#/web/pages/course/course-outline';
 import { findPlace, listEntries } from './puzzle-list';
 

@@ -2,7 +2,7 @@
 
 import { dares } from 'virtual:lesson-practice-index';
 import { type ListedPuzzle, puzzles } from 'virtual:lesson-puzzle-index';
-import { getProgressId } from '#/course/dares/dare';
+import { getProgressId } from '#/course/cards/dares/dare';
 import type { Replaceable } from '#/course/grading/successors';
 import { hasLesson, type Topic, topics } from '#/web/pages/course/course-outline';
 import { type Destination, getPuzzlePath } from './puzzle-order';

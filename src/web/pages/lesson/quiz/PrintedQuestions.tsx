@@ -3,6 +3,7 @@
 import type { ComponentType } from 'react';
 import { getSliderRange } from '#/course/grading/breaking-point';
 import { getChoices } from '#/course/grading/choices';
+import { formatQuestionText } from '#/course/grading/format-question-text';
 import type { SkillQuestion } from '#/course/grading/skill-grader';
 import type { Question } from '#/course/schema/quiz';
 import { formatWithUnit } from '#/engine/scenario/knobs';
@@ -50,7 +51,7 @@ export function PrintedQuestions({ questions, Picture }: PrintedQuestionsProps) 
         <div key={question.id} className="prose">
           <h3>{`Question ${i + 1}: ${question.name}`}</h3>
           <p>
-            <InlineCode text={question.question} />
+            <InlineCode text={formatQuestionText(question)} />
           </p>
           {'exhibit' in question && question.exhibit && <ExhibitView exhibit={question.exhibit} />}
           {Picture && (question.kind === 'fill-clocks' || question.kind === 'linearization-points') && (

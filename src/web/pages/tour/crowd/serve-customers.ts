@@ -1,13 +1,13 @@
 /** Samples runs of a payment design: one for each customer, on the designs' interpreter, while messages get lost. */
 
 import { range } from 'd3-array';
-import { type Arrangement, getStartArrangement, parseArrangement } from '#/course/briefs/arrangement';
-import { compileBrief } from '#/course/briefs/compile-brief';
+import { type Arrangement, getStartArrangement, parseArrangement } from '#/course/cards/briefs/arrangement';
+import { compileBrief } from '#/course/cards/briefs/compile-brief';
 import type { LoadedBrief } from '#/course/puzzles/solution';
-import { applyMove } from '#/engine/designs/apply-move';
-import type { ExecutionMove, Move } from '#/engine/designs/moves';
-import type { Program, Step } from '#/engine/designs/program';
-import { createInitialState, getStep } from '#/engine/designs/state';
+import { applyMove } from '#/engine/cards/apply-move';
+import type { ExecutionMove, Move } from '#/engine/cards/moves';
+import type { Program, Step } from '#/engine/cards/program';
+import { createInitialState, getStep } from '#/engine/cards/state';
 import { bernoulli, draw, hashStreamName, Purpose } from '#/engine/sim/rng';
 import { CUSTOMER_COUNT } from './crowd';
 

@@ -1,6 +1,6 @@
 /** The saved moves of a brief are the ids of the designs that were attacked, and then perhaps a draft. */
 
-import { MAX_MOVES } from '../puzzles/play-limits';
+import { MAX_MOVES } from '../../puzzles/play-limits';
 
 const DRAFT_PREFIX = 'draft:';
 

@@ -1,10 +1,10 @@
 /** Checks that some design shows each of a brief's reasons, and with it the promise's harm. */
 
-import { checkDesign } from '#/engine/designs/search/check-design';
+import { checkDesign } from '#/engine/cards/search/check-design';
 import { canonicalJson } from '#/engine/sim';
-import { validateCoverage } from '../puzzles/case-coverage';
-import type { Solution } from '../puzzles/solution';
-import type { Brief } from '../schema/puzzle';
+import { validateCoverage } from '../../puzzles/case-coverage';
+import type { Solution } from '../../puzzles/solution';
+import type { Brief } from '../../schema/puzzle';
 import { type Arrangement, formatArrangement } from './arrangement';
 import { compileBrief } from './compile-brief';
 import { findReason } from './explain-harm';

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import type { Program } from '#/engine/designs/program';
-import { checkDesign } from '#/engine/designs/search/check-design';
-import { loadCoursePuzzle } from '../puzzles/course-puzzles.fixture';
-import { isSolvedBy, type LoadedBrief } from '../puzzles/solution';
-import type { BriefFlow } from '../schema/puzzle';
-import { verifyBrief } from '../verify/brief';
+import type { Program } from '#/engine/cards/program';
+import { checkDesign } from '#/engine/cards/search/check-design';
+import { loadCoursePuzzle } from '../../puzzles/course-puzzles.fixture';
+import { isSolvedBy, type LoadedBrief } from '../../puzzles/solution';
+import type { BriefFlow } from '../../schema/puzzle';
+import { verifyBrief } from '../../verify/brief';
 import {
   type Arrangement,
   addCard,

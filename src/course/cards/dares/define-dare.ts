@@ -1,8 +1,8 @@
 /** Builders for the prepared dares. */
 
-import type { Card, DesignPromise } from '#/engine/designs/schema';
+import type { Card, DesignPromise } from '#/engine/cards/schema';
+import type { BriefCard, BriefFlow, Reaction } from '../../schema/puzzle';
 import { BEGIN, type COMMIT } from '../briefs/arrangement';
-import type { BriefCard, BriefFlow, Reaction } from '../schema/puzzle';
 import type { Dare } from './dare';
 
 type DareCard = Omit<BriefCard, 'id'>;

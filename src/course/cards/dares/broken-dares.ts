@@ -1,6 +1,6 @@
-/** The prepared dares that break. Their stories are made up, and each names its model in `engine/designs/cases`. */
+/** The prepared dares that break. Their stories are made up, and each names its model in `engine/cards/cases`. */
 
-import { inTheEnd, when } from '../author/briefs';
+import { inTheEnd, when } from '../../author/briefs';
 import { BEGIN, COMMIT } from '../briefs/arrangement';
 import { acknowledge, card, confirm, defineDare, refuse } from './define-dare';
 

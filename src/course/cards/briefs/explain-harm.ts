@@ -1,11 +1,11 @@
-import { describeRun } from '#/engine/designs/describe-run';
-import { formatProperty } from '#/engine/designs/format-design';
-import type { Program } from '#/engine/designs/program';
-import type { Attack } from '#/engine/designs/search/attacks';
-import { createInitialState } from '#/engine/designs/state';
+import { describeRun } from '#/engine/cards/describe-run';
+import { formatProperty } from '#/engine/cards/format-design';
+import type { Program } from '#/engine/cards/program';
+import type { Attack } from '#/engine/cards/search/attacks';
+import { createInitialState } from '#/engine/cards/state';
 import { canonicalJson } from '#/engine/sim';
 import { formatList } from '#/engine/text';
-import type { Deck, Reaction } from '../schema/puzzle';
+import type { Deck, Reaction } from '../../schema/puzzle';
 import type { Arrangement } from './arrangement';
 import { compileBrief } from './compile-brief';
 

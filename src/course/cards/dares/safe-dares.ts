@@ -1,6 +1,6 @@
-/** The prepared dares that hold. Their stories are made up, and each names its model in `engine/designs/cases`. */
+/** The prepared dares that hold. Their stories are made up, and each names its model in `engine/cards/cases`. */
 
-import { inTheEnd, unless, when } from '../author/briefs';
+import { inTheEnd, unless, when } from '../../author/briefs';
 import { BEGIN, COMMIT } from '../briefs/arrangement';
 import { acknowledge, card, confirm, defineDare, refuse } from './define-dare';
 

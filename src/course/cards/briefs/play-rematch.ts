@@ -6,12 +6,12 @@
  * a second try runs.
  */
 
-import { applyMove, type Transition } from '#/engine/designs/apply-move';
-import { type Position, Referee } from '#/engine/designs/by-hand/referee';
-import { isFailure, type Move } from '#/engine/designs/moves';
-import type { Program } from '#/engine/designs/program';
-import { getStep, type State } from '#/engine/designs/state';
-import type { Brief } from '../schema/puzzle';
+import { applyMove, type Transition } from '#/engine/cards/apply-move';
+import { type Position, Referee } from '#/engine/cards/by-hand/referee';
+import { isFailure, type Move } from '#/engine/cards/moves';
+import type { Program } from '#/engine/cards/program';
+import { getStep, type State } from '#/engine/cards/state';
+import type { Brief } from '../../schema/puzzle';
 import { type Arrangement, formatArrangement } from './arrangement';
 import { compileBrief, findCardId } from './compile-brief';
 

@@ -1,7 +1,7 @@
 /** A learner's design for a brief: which cards stand in each flow, and in what order. This module needs no interpreter. */
 
-import type { Card } from '#/engine/designs/schema';
-import type { Brief, BriefCard, BriefFlow } from '../schema/puzzle';
+import type { Card } from '#/engine/cards/schema';
+import type { Brief, BriefCard, BriefFlow } from '../../schema/puzzle';
 
 /** The two ends of a transaction. They are added and removed together. */
 export const BEGIN = 'begin';

@@ -1,8 +1,8 @@
-import { compileDesign } from '#/engine/designs/compile-design';
-import { UnreadItemError } from '#/engine/designs/compile-flow';
-import type { Program, Step } from '#/engine/designs/program';
-import type { Card, Design } from '#/engine/designs/schema';
-import type { BriefFlow, Deck } from '../schema/puzzle';
+import { compileDesign } from '#/engine/cards/compile-design';
+import { UnreadItemError } from '#/engine/cards/compile-flow';
+import type { Program, Step } from '#/engine/cards/program';
+import type { Card, Design } from '#/engine/cards/schema';
+import type { BriefFlow, Deck } from '../../schema/puzzle';
 import { type Arrangement, BEGIN, COMMIT, getCard } from './arrangement';
 
 /** Lists cards with those inside them, in the order in which the compiler numbers them. */

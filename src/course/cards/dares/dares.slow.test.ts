@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { findNextMove } from '#/engine/designs/by-hand/find-next-move';
-import { getMoveId, type Position, Referee, RUN_TO_END } from '#/engine/designs/by-hand/referee';
-import { expectRefereeAgrees } from '#/engine/designs/by-hand/referee.fixture';
-import { StateSpace } from '#/engine/designs/search/state-space';
+import { findNextMove } from '#/engine/cards/by-hand/find-next-move';
+import { getMoveId, type Position, Referee, RUN_TO_END } from '#/engine/cards/by-hand/referee';
+import { expectRefereeAgrees } from '#/engine/cards/by-hand/referee.fixture';
+import { StateSpace } from '#/engine/cards/search/state-space';
+import { loadCoursePuzzles } from '../../puzzles/course-puzzles.fixture';
+import type { LoadedBrief } from '../../puzzles/solution';
 import { formatArrangement, getStartArrangement } from '../briefs/arrangement';
-import { loadCoursePuzzles } from '../puzzles/course-puzzles.fixture';
-import type { LoadedBrief } from '../puzzles/solution';
 import { gym } from './broken-dares';
 import {
   isDareSolved,

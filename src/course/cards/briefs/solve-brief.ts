@@ -1,10 +1,10 @@
 /** Tries every design that a brief's tray and slots allow. */
 
-import { checkDesign } from '#/engine/designs/search/check-design';
+import { checkDesign } from '#/engine/cards/search/check-design';
 import { canonicalJson, formatDigest, SimulationError } from '#/engine/sim';
 import { DIGEST_START, hashValue } from '#/engine/sim/trace/digest';
-import type { Solution } from '../puzzles/solution';
-import type { Brief, BriefFlow } from '../schema/puzzle';
+import type { Solution } from '../../puzzles/solution';
+import type { Brief, BriefFlow } from '../../schema/puzzle';
 import {
   type Arrangement,
   BEGIN,

@@ -1,10 +1,10 @@
 /** Judges a design for a brief, and chooses the run that the learner watches. */
 
-import { type DesignVerdict, judgePromises } from '#/engine/designs/judge-promises';
-import type { Program } from '#/engine/designs/program';
-import type { Attack } from '#/engine/designs/search/attacks';
-import type { DesignReport } from '#/engine/designs/search/check-design';
-import type { Brief } from '../schema/puzzle';
+import { type DesignVerdict, judgePromises } from '#/engine/cards/judge-promises';
+import type { Program } from '#/engine/cards/program';
+import type { Attack } from '#/engine/cards/search/attacks';
+import type { DesignReport } from '#/engine/cards/search/check-design';
+import type { Brief } from '../../schema/puzzle';
 import type { Arrangement } from './arrangement';
 import { compileBrief } from './compile-brief';
 import { playRematch, type Rematch } from './play-rematch';

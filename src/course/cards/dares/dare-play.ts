@@ -3,13 +3,13 @@
  * possible. Its moves are those of the attack, then perhaps `REVEAL`, and then the reasons that were chosen.
  */
 
-import type { Position } from '#/engine/designs/by-hand/referee';
-import type { Program } from '#/engine/designs/program';
+import type { Position } from '#/engine/cards/by-hand/referee';
+import type { Program } from '#/engine/cards/program';
+import { getFullRules } from '../../puzzles/full-rules';
+import type { LoadedBrief, SavedPlay } from '../../puzzles/solution';
+import { stripTerms } from '../../term-markup';
 import { formatArrangement, parseArrangement } from '../briefs/arrangement';
 import { compileBrief } from '../briefs/compile-brief';
-import { getFullRules } from '../puzzles/full-rules';
-import type { LoadedBrief, SavedPlay } from '../puzzles/solution';
-import { stripTerms } from '../term-markup';
 import type { Dare } from './dare';
 
 /** Ends the attack, and asks for the search's verdict. */

@@ -1,7 +1,7 @@
 /** "Safe, or broken?": a finished design, which the learner judges and then attacks. This module needs no interpreter. */
 
+import type { Brief, Deck, Reason } from '../../schema/puzzle';
 import type { Arrangement } from '../briefs/arrangement';
-import type { Brief, Deck, Reason } from '../schema/puzzle';
 
 export const DARES_TITLE = 'Safe, or broken?';
 

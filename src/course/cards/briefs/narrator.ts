@@ -1,20 +1,20 @@
 /** Tells a run of a brief in its author's words. The cards say what a step does, and this module how it can fail. */
 
-import { handlesTimeout } from '#/engine/designs/apply-move';
-import type { ChoiceWords } from '#/engine/designs/by-hand/choices';
+import { handlesTimeout } from '#/engine/cards/apply-move';
+import type { ChoiceWords } from '#/engine/cards/by-hand/choices';
 import {
   describeRun,
   getActor,
   qualifyExecutions,
   type RunDescription,
   type RunEvent,
-} from '#/engine/designs/describe-run';
-import type { ExecutionMove, Move } from '#/engine/designs/moves';
-import { isStep, type Program } from '#/engine/designs/program';
-import { type Execution, evaluate, getFlow, getStep, type State, type Value } from '#/engine/designs/state';
-import { findBlocker } from '#/engine/designs/statements';
+} from '#/engine/cards/describe-run';
+import type { ExecutionMove, Move } from '#/engine/cards/moves';
+import { isStep, type Program } from '#/engine/cards/program';
+import { type Execution, evaluate, getFlow, getStep, type State, type Value } from '#/engine/cards/state';
+import { findBlocker } from '#/engine/cards/statements';
 import { capitalize } from '#/engine/text';
-import type { Brief, BriefFlow, FlowWords, StepWords } from '../schema/puzzle';
+import type { Brief, BriefFlow, FlowWords, StepWords } from '../../schema/puzzle';
 import { type Arrangement, getCard } from './arrangement';
 
 type Namer = (execution: Pick<Execution, 'flow' | 'user' | 'serial'>) => string;
