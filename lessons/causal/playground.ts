@@ -13,7 +13,7 @@ export default definePlayground({
     {
       id: 'causal',
       label: 'Causal',
-      rule: 'A phone first shows the messages that the author had already seen.',
+      rule: 'A phone holds a message back until it has all that the writer had seen.',
       params: { order: 'causal' },
     },
     {
@@ -32,9 +32,9 @@ export default definePlayground({
   goals: [
     {
       id: 'two-orders',
-      text: 'Make two phones in “Causal” show the same two messages in opposite orders.',
-      hint: 'Raise the delay, until Ann writes before Cem’s message has reached her.',
-      conclusion: 'They are concurrent: neither is a cause of the other, so both orders stay.',
+      text: 'Make two phones in “Causal” show messages in different orders.',
+      hint: 'Raise the delay, so that Ann writes before she sees Cem’s message.',
+      conclusion: 'Neither message caused the other, so both orders are fine.',
       needs: [
         { row: 'causal', tag: 'swapped' },
         { row: 'causal', tag: 'right', isSameRequest: true },
@@ -43,20 +43,19 @@ export default definePlayground({
     },
     {
       id: 'pile-up',
-      text: 'Make one phone in “Causal” hold back two messages at once.',
+      text: 'Make a phone in “Causal” hold back two messages.',
       hint: 'Cut the link between Ann and Cem. Bob still hears from both, and keeps writing.',
-      conclusion: 'They wait for a missing cause. “Sequencer” never uses the Ann–Cem link.',
+      conclusion: 'A message waits until the phone has all that its writer had seen.',
       needs: [{ row: 'causal', tag: 'piled up' }],
       solution: [{ type: 'cut', link: 'Ann-Cem' }],
     },
     {
       id: 'both-others-fail',
-      text: 'Make “On arrival” show a message too early, and “Sequencer” leave a writer without an answer.',
+      text: 'Make “Causal” hold a message back, and “Sequencer” give no answer.',
       hint: 'Cut Ann off from Bob, who is the sequencer. Cem still sees her messages.',
-      conclusion: 'In “Causal”, a writer never waits. A reader waits for a missing cause instead.',
+      conclusion: 'In “Causal”, only readers wait. In “Sequencer”, writers wait too.',
       needs: [
         { row: 'causal', tag: 'held' },
-        { row: 'arrival', tag: 'early', isSameRequest: true },
         { row: 'sequencer', tag: 'unknown' },
       ],
       solution: [{ type: 'cut', link: 'Ann-Bob' }],

@@ -20,6 +20,7 @@ import {
   hasCoordinator,
   hasCopy,
   hasPost,
+  listVisiblePosts,
   type PostSet,
   type Replica,
 } from './roles';
@@ -81,6 +82,10 @@ export class ChatJudge implements RunningJudge<ChatFacts> {
   private readonly posts = new Map<string, TrackedPost>();
   private readonly reads = new Map<string, TrackedRead>();
   private readonly flights = new Map<string, Flight>();
+  /** By server. */
+  private readonly visiblePosts = new Map<string, readonly ChatPost[]>();
+  /** The posts that this event has brought to their last screen in order. */
+  private readonly finished: { readonly tracked: TrackedPost; readonly remark: Remark }[] = [];
   private readonly servers: readonly string[];
   private readonly explainer: ReturnType<typeof createExplainer>;
   private facts: ChatFacts = { anomalies: [], misplaced: [], missed: null, heldCounts: {} };
@@ -107,7 +112,10 @@ export class ChatJudge implements RunningJudge<ChatFacts> {
     else if (entry.type !== 'persisted') return;
     else if (entry.key === 'written') this.onWritten(entry.value as ChatPost);
     else if (entry.key === 'shown') this.onShown(entry);
-    else this.onHandled(entry.node as string, entry.value as Replica);
+    else {
+      this.onHandled(entry.node as string, entry.value as Replica);
+      this.reportFinished(entry.node as string, entry.value as Replica);
+    }
   }
 
   private listCarried({ body }: EntryOf<'sent'>): TrackedPost[] {
@@ -268,6 +276,7 @@ export class ChatJudge implements RunningJudge<ChatFacts> {
     if (tracked.isWrong) return;
     const emit = (status: Status, { account, tags }: Remark) =>
       this.emit(post.call, post.author, startUs, answeredUs ?? this.nowUs, [status, ...tags], account);
+    const finish = (remark: Remark) => this.finished.push({ tracked, remark });
     const status = answeredUs === null ? 'unknown' : 'unsynced';
     if (!isDone) {
       if (hold && !showings[hold.node]) emit(status, hold);
@@ -278,10 +287,29 @@ export class ChatJudge implements RunningJudge<ChatFacts> {
         );
     } else if (overtakerCount >= 3 || !(swap || hold)) {
       const account = this.explainer.explainArrival(tracked, overtakerCount);
-      emit('right', { account, tags: overtakerCount >= 3 ? ['overtaken'] : [] });
-    } else if (swap) emit('right', swap);
+      finish({ account, tags: overtakerCount >= 3 ? ['overtaken'] : [] });
+    } else if (swap) finish(swap);
     else if (hold)
-      emit('right', { ...hold, account: this.explainer.explainRelease(tracked, hold.account, hold.node) });
+      finish({ ...hold, account: this.explainer.explainRelease(tracked, hold.account, hold.node) });
+  }
+
+  /** Runs at the end of a server's event, when the stage is as an explanation will show it. */
+  private reportFinished(server: string, replica: Replica): void {
+    this.visiblePosts.set(server, listVisiblePosts(replica));
+    for (const { tracked, remark } of this.finished.splice(0)) {
+      const { post, startUs, answeredUs } = tracked;
+      const early = this.findVisibleEarlyPost();
+      const account = early ? this.explainer.addContrast(tracked, remark.account, early) : remark.account;
+      this.emit(post.call, post.author, startUs, answeredUs as Micros, ['right', ...remark.tags], account);
+    }
+  }
+
+  /** Where swaps are harm too, a misplaced post need not be early. */
+  private findVisibleEarlyPost(): ChatPost | undefined {
+    if (this.story.harms.includes('swapped')) return undefined;
+    return this.facts.misplaced
+      .flatMap(({ node, call }) => this.visiblePosts.get(node)?.find((post) => post.call === call) ?? [])
+      .at(-1);
   }
 
   private addAnomaly(anomaly: Anomaly): [Status, ...ChatTag[]] {

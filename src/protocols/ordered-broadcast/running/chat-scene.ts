@@ -13,6 +13,7 @@ import {
   EMPTY_REPLICA,
   hasCoordinator,
   hasCopy,
+  listVisiblePosts,
   type Replica,
   SHOWN_COUNT,
 } from './roles';
@@ -57,13 +58,11 @@ function drawServer(story: Story, facts: ChatFacts, run: SceneRun, server: NodeV
   const node = server.id;
   const params = getRunParams<ChatParams>(run.view);
   const replica = getNodeDisk<ChatDisk>(server).replica ?? EMPTY_REPLICA;
-  const posts = replica.latest.map(({ text, call, author }): Token => {
+  const rows = listVisiblePosts(replica).map(({ text, call, author }): Token => {
     if (facts.misplaced.some((other) => other.node === node && other.call === call))
       return { text, tone: 'failed', look: 'solid' };
     return { text, tone: author === story.coordinator ? 'plain' : 'stored', look: 'tint' };
   });
-  // The last row is kept for the status, so that the chat doesn't jump.
-  const rows = posts.slice(1 - SHOWN_COUNT);
   const status = getStatusRow(node, replica, facts, params);
   const { bubble, getRowPoint } = layOutChat(run, node);
   const drawRow = (token: Token, row: number): Mark => ({

@@ -313,7 +313,26 @@ const FATE = `(${Object.keys(FATES).join('|')})`;
 const SERVER = '(\\w+)(?:’s \\w+)?';
 const TEXT = '“([^”]+)”';
 const TIME = '([\\d.]+\\sm?s)';
+const MISSING_CAUSE = `^(\\w+) (saw|wrote) ${TEXT}, then wrote ${TEXT}\\. The first ${FATE}`;
+const WAIT = `(?: The wait ended after ${TIME})?`;
 const USERS: Readonly<Record<string, string>> = { Oslo: 'Ann', Lisbon: 'Ben' };
+
+/** Returns the early posts among the last three of each screen, at an outcome's moment. */
+function listRedTexts(test: Case, outcome: KeptOutcome): string[] {
+  const { servers, listScreen, causes, isEarly } = test.oracle;
+  return servers.flatMap((node) =>
+    listScreen(node, getEndId(test, outcome))
+      .slice(-3)
+      .filter((text) => causes.get(text)?.some((cause) => isEarly(node, text, cause))),
+  );
+}
+
+it('says of a fine post that a red post on the stage is another one', () => {
+  for (const test of cases.filter(({ system }) => system === teamChat))
+    for (const [outcome, text] of test.recorded.outcomes)
+      if (outcome.status === 'right')
+        expect(text.includes('wasn’t too early'), text).toBe(listRedTexts(test, outcome).length > 0);
+});
 
 function listClaims(test: Case, outcome: KeptOutcome): Claim[] {
   const { oracle, hub, order, system, recorded } = test;
@@ -334,17 +353,33 @@ function listClaims(test: Case, outcome: KeptOutcome): Claim[] {
     const hasArrived = Number(getArrival(text, node)?.id) < id;
     expect(hasArrived ? 'delivered' : getFate(listTries(text, node)[0], id)).toBe(FATES[fate]);
   }
+  function expectCause(who: string, verb: string, cause: string): void {
+    expect([who, verb === 'wrote']).toEqual([user, getPost(cause).author === home]);
+    expect(oracle.causes.get(own)).toContain(cause);
+  }
+  function expectHeld(node: string, text: string, other: string, fate: string, time: string): void {
+    const arrival = getArrival(text, node) as Entry;
+    const showing = recorded.trace[getShownId(node, text)];
+    expect([text, tags.includes('held'), showing?.event === arrival.event]).toEqual([own, true, false]);
+    expect(getArrival(other, node)?.id ?? Infinity).toBeGreaterThan(arrival.id);
+    // A post that two servers hold may be described at the second only later.
+    expect([arrival.id, endId].map((id) => getFate(listTries(other, node)[0], id))).toContain(FATES[fate]);
+    if (time) expectTime(time, Number(showing?.at) - arrival.at);
+    if (tags.includes('piled up') && !time) expect(oracle.countHeld(endId, [node])).toBeGreaterThan(1);
+    if (tags.includes('held at home'))
+      expect([node, listTries(text, hub)[0]?.fate, listTries(text, node)[0]?.fate]).toEqual([
+        home,
+        'delivered',
+        'delivered',
+      ]);
+  }
   const claim = (pattern: string, check: Claim[1]): Claim => [new RegExp(pattern), check];
   return [
     claim(
-      `^${SERVER} showed ${TEXT} without ${TEXT}, which (\\w+) had (seen|written) before\\. That cause ${FATE}`,
-      (node, text, cause, who, verb, fate) => {
-        expect([text, who, oracle.isEarly(node, text, cause), verb === 'written']).toEqual([
-          own,
-          user,
-          true,
-          getPost(cause).author === home,
-        ]);
+      `${MISSING_CAUSE}, but ${SERVER} showed the second anyway`,
+      (who, verb, cause, text, fate, node) => {
+        expect([text, oracle.isEarly(node, text, cause)]).toEqual([own, true]);
+        expectCause(who, verb, cause);
         expectAbsent(cause, node, fate, getShownId(node, text));
       },
     ),
@@ -365,29 +400,25 @@ function listClaims(test: Case, outcome: KeptOutcome): Claim[] {
       },
     ),
     claim(
-      `^${SERVER} held ${TEXT} back\\. (Its cause,|(?:Bob|Lisbon)(?:’s \\w+)? had put) ${TEXT}(?:,| before it, and that message) ${FATE}\\.(?: The wait ended after ${TIME})?`,
-      (node, text, reason, other, fate, time) => {
-        const arrival = getArrival(text, node) as Entry;
-        const showing = recorded.trace[getShownId(node, text)];
-        expect([text, tags.includes('held'), showing?.event === arrival.event]).toEqual([own, true, false]);
-        expect(reason).toContain(order === 'causal' ? 'cause' : hub);
-        if (order === 'causal') expect(oracle.causes.get(text)).toContain(other);
-        else expect(getShownId(hub, other)).toBeLessThan(getShownId(hub, text));
-        expect(getArrival(other, node)?.id ?? Infinity).toBeGreaterThan(arrival.id);
-        // A post that two servers hold may be described at the second only later.
-        expect([arrival.id, endId].map((id) => getFate(listTries(other, node)[0], id))).toContain(
-          FATES[fate],
-        );
-        if (time) expectTime(time, Number(showing?.at) - arrival.at);
-        if (tags.includes('piled up') && !time) expect(oracle.countHeld(endId, [node])).toBeGreaterThan(1);
-        if (tags.includes('held at home'))
-          expect([node, listTries(text, hub)[0]?.fate, listTries(text, node)[0]?.fate]).toEqual([
-            home,
-            'delivered',
-            'delivered',
-          ]);
+      `${MISSING_CAUSE}, so ${SERVER} held the second back\\.${WAIT}`,
+      (who, verb, cause, text, fate, node, time) => {
+        expect(order).toBe('causal');
+        expectCause(who, verb, cause);
+        expectHeld(node, text, cause, fate, time);
       },
     ),
+    claim(
+      `^${SERVER} held ${TEXT} back\\. ${SERVER} had put ${TEXT} before it, and that message ${FATE}\\.${WAIT}`,
+      (node, text, sequencer, other, fate, time) => {
+        expect([order, sequencer]).toEqual([SEQUENCER, hub]);
+        expect(getShownId(hub, other)).toBeLessThan(getShownId(hub, text));
+        expectHeld(node, text, other, fate, time);
+      },
+    ),
+    claim(`${TEXT} wasn’t too early, but ${TEXT} was`, (text, other) => {
+      expect([text, outcome.status]).toEqual([own, 'right']);
+      expect(listRedTexts(test, outcome)).toContain(other);
+    }),
     claim(`^${SERVER} still lacked ${TEXT}, which ${FATE}`, (node, text, fate) => {
       expect(text).toBe(own);
       expectAbsent(text, node, fate);

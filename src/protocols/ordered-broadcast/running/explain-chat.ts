@@ -86,13 +86,17 @@ export function createExplainer({ users, nameServer: name }: Story, params: Chat
     if (order === 'eventual') return ' Sorting repairs that once it arrives.';
     return hasCoordinator(params) ? ' This design doesn’t wait for a missing number.' : '';
   };
+  function describeMissingCause(journey: Journey, cause: Journey, node: string): string {
+    const { author } = journey.post;
+    const verb = cause.post.author === author ? 'wrote' : 'saw';
+    return `${users[author]} ${verb} ${quote(cause)}, then wrote ${quote(journey)}. The first ${describeAbsence(cause, node)}`;
+  }
 
   return {
     explainEarly(journey: Journey, cause: Journey, node: string): Account {
       const { author } = journey.post;
-      const verb = cause.post.author === author ? 'written' : 'seen';
       return {
-        text: `${name(node)} showed ${quote(journey)} without ${quote(cause)}, which ${users[author]} had ${verb} before. That cause ${describeAbsence(cause, node)}.`,
+        text: `${describeMissingCause(journey, cause, node)}, but ${name(node)} showed the second anyway.`,
         flights: [cause.arrivals[author], cause.firstTries[node], journey.arrivals[node]],
         marks: [markWriting(journey), ...markShowing(journey, node, 'harm')],
       };
@@ -117,13 +121,18 @@ export function createExplainer({ users, nameServer: name }: Story, params: Chat
 
     explainHold(journey: Journey, missing: Journey, node: string, at: Micros): Account {
       // A text begins with its round's number, so “a lower number” would seem to mean that.
-      const reason =
+      const text =
         order === 'causal'
-          ? `Its cause, ${quote(missing)},`
-          : `${name(coordinator)} had put ${quote(missing)} before it, and that message`;
+          ? `${describeMissingCause(journey, missing, node)}, so ${name(node)} held the second back.`
+          : `${name(node)} held ${quote(journey)} back. ${name(coordinator)} had put ${quote(missing)} before it, and that message ${describeAbsence(missing, node)}.`;
       return {
-        text: `${name(node)} held ${quote(journey)} back. ${reason} ${describeAbsence(missing, node)}.`,
-        flights: [missing.firstTries[node], journey.arrivals[node], ...listRequests(journey)],
+        text,
+        flights: [
+          order === 'causal' ? missing.arrivals[journey.post.author] : undefined,
+          missing.firstTries[node],
+          journey.arrivals[node],
+          ...listRequests(journey),
+        ],
         marks: [{ node, at, label: 'held back', tone: 'waiting' }],
       };
     },
@@ -150,6 +159,12 @@ export function createExplainer({ users, nameServer: name }: Story, params: Chat
         marks,
       };
     },
+
+    /** Says that the red post on the stage is not the one that is explained. */
+    addContrast: (journey: Journey, account: Account, early: ChatPost): Account => ({
+      ...account,
+      text: `${account.text} ${quote(journey)} wasn’t too early, but “${early.text}” was.`,
+    }),
 
     /** @param hold What was said when the server held the post back. */
     explainRelease(journey: Journey, hold: Account, node: string): Account {

@@ -72,6 +72,9 @@ export const EMPTY_REPLICA: Readonly<Replica> = {
   backlog: [],
 };
 
+/** Returns the posts on the stage. The last row is kept for a status, so that the chat doesn't jump. */
+export const listVisiblePosts = ({ latest }: Replica) => latest.slice(1 - SHOWN_COUNT);
+
 const RESEND_TIMER = 'resend';
 
 export const hasCoordinator = ({ order }: ChatParams): boolean =>
