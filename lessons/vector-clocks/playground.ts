@@ -32,10 +32,10 @@ export default definePlayground({
     {
       id: 'older-plan-wins',
       text: 'Make “One number” erase a plan, and keep an older one.',
-      hint: 'Ann’s turn comes after Cem’s, but Cem wins a tie. Cut the link between their phones.',
+      hint: 'Bob’s turn comes after Cem’s, but Cem wins a tie. Raise the delay, so that Bob doesn’t see Cem’s plan in time.',
       conclusion: 'One number can’t even promise that the latest choice wins.',
       needs: [{ row: 'number', tag: 'older-wins' }],
-      solution: [{ type: 'cut', link: 'A-C' }],
+      solution: [{ type: 'set', slider: 'delay', value: 220 }],
     },
     {
       id: 'three-siblings',

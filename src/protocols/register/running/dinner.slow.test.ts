@@ -15,6 +15,7 @@ const DESIGNS = ['last writer wins', 'keep ties', 'siblings'].map((merge) => ({ 
 const PHONES = ['A', 'B', 'C'];
 const NAMES = ['Ann', 'Bob', 'Cem'];
 const DISHES = ['pizza', 'sushi', 'tacos'];
+const toPerson = (turn: number) => 2 - (turn % 3);
 
 /** The phones change the plan apart, and meet again. */
 const apart = recordSession(dinner, DESIGNS);
@@ -68,7 +69,7 @@ function createOracle(trace: readonly Entry[], merge: string) {
         )
       : `v${getNumber(turn)}`;
   const formatPlan = (turn: number) =>
-    merge === 'siblings' ? DISHES[turn % 3] : `${DISHES[turn % 3]} (${getStamp(turn)})`;
+    merge === 'siblings' ? DISHES[toPerson(turn)] : `${DISHES[toPerson(turn)]} (${getStamp(turn)})`;
   const toPhone = (name = '') => PHONES[NAMES.indexOf(name)];
 
   return ({ id, endUs, moment }: KeptOutcome) => {
@@ -100,7 +101,7 @@ function createOracle(trace: readonly Entry[], merge: string) {
       conflict && Number(own?.before.length) > 1 ? 'new-conflict' : [],
     ].flat();
     const checkOwn = (name = '', plan = '') =>
-      expect([name, plan]).toEqual([NAMES[turn % 3], formatPlan(turn)]);
+      expect([name, plan]).toEqual([NAMES[toPerson(turn)], formatPlan(turn)]);
     const [rival = -1] = winners;
     const miss = (cause: string, fates: string[]): Claim => [
       new RegExp(`By the next turn, it hadn’t reached (\\w+)’s phone, because ${cause}`),
@@ -120,7 +121,7 @@ function createOracle(trace: readonly Entry[], merge: string) {
         /(\w+)’s (\w+ \(.+?\)) lost (a tie )?to (\w+)’s (older|newer) (\w+ \(.+?\))/,
         (name, plan, tie, rivalName, age, rivalPlan) => {
           checkOwn(name, plan);
-          expect([rivalName, rivalPlan]).toEqual([NAMES[rival % 3], formatPlan(rival)]);
+          expect([rivalName, rivalPlan]).toEqual([NAMES[toPerson(rival)], formatPlan(rival)]);
           expect(age === 'older').toBe(Number(getChoice(rival)?.at) < Number(own?.at));
           expect(Math.sign(Number(getNumber(rival)) - Number(getNumber(turn)))).toBe(tie ? 0 : 1);
         },
@@ -130,7 +131,7 @@ function createOracle(trace: readonly Entry[], merge: string) {
         /and is gone\. (\w+) hadn’t seen (\w+)’s plan, and nobody was told/,
         (name, owner) => {
           const earlier = met.filter(({ event }) => event <= Number(getChoice(rival)?.event));
-          expect([name, owner, isKept]).toEqual([NAMES[rival % 3], NAMES[turn % 3], false]);
+          expect([name, owner, isKept]).toEqual([NAMES[toPerson(rival)], NAMES[toPerson(turn)], false]);
           expect(earlier.map(({ phone }) => phone)).not.toContain(toPhone(name));
         },
       ],
@@ -138,7 +139,7 @@ function createOracle(trace: readonly Entry[], merge: string) {
         /(\w+)’s phone kept it beside ([^,]+)/,
         (name, list = '') => {
           const plans = siblings.map((other) =>
-            siblings.length > 1 ? DISHES[other % 3] : formatPlan(other),
+            siblings.length > 1 ? DISHES[toPerson(other)] : formatPlan(other),
           );
           expect([toPhone(name), splitNames(list)]).toEqual([conflict?.phone, plans]);
         },
@@ -151,7 +152,7 @@ function createOracle(trace: readonly Entry[], merge: string) {
           const leads = turns.map((a) => {
             const isAhead = (phone: string) =>
               turns.every((b) => a === b || (getVector(a)[phone] ?? 0) > (getVector(b)[phone] ?? 0));
-            return `${DISHES[a % 3]} in ${PHONES.filter(isAhead).find((phone) => phone === PHONES[a % 3])}`;
+            return `${DISHES[toPerson(a)]} in ${PHONES.filter(isAhead).find((phone) => phone === PHONES[toPerson(a)])}`;
           });
           expect(splitNames(list.replace('is ahead in counter', 'in'))).toEqual(leads);
         },
@@ -164,12 +165,12 @@ function createOracle(trace: readonly Entry[], merge: string) {
         /(\w+)’s phone was off, so no plan was saved/,
         (name) => {
           const { status: state } = moment.view.nodes.find((node) => node.id === toPhone(name)) ?? {};
-          expect([name, state, own]).toEqual([NAMES[turn % 3], 'crashed', undefined]);
+          expect([name, state, own]).toEqual([NAMES[toPerson(turn)], 'crashed', undefined]);
         },
       ],
     ];
     const siblingCount = new Set(steps.flatMap(({ after }) => (after.length > 1 ? after : []))).size;
-    const label = own ? `${DISHES[turn % 3]} ${getStamp(turn)}` : 'can’t choose';
+    const label = own ? `${DISHES[toPerson(turn)]} ${getStamp(turn)}` : 'can’t choose';
     return { tags, claims, siblingCount, label };
   };
 }
@@ -229,5 +230,16 @@ it('says that the delay exceeds a turn exactly where one number erases a plan', 
     waitGaps(9);
     const isWrong = recorded.flatMap(listFinalOutcomes).some(({ status }) => status === 'wrong');
     expect(dinner.sliders.delay?.describeLimit?.(session.settings.values).isCrossed).toBe(isWrong);
+  }
+});
+
+it('lets an older plan erase a newer one within 11 s of watching, whenever the delay rises', () => {
+  const { gapUs, scenario } = dinner;
+  for (const start of range(12)) {
+    const { session, wait } = recordSession(dinner, [{ params: { merge: 'last writer wins' } }]);
+    wait((6 + start / 4) * gapUs);
+    session.apply({ type: 'set', slider: 'delay', value: 220 });
+    wait(11 * scenario.playbackUsPerSecond);
+    expect(session.runs[0]?.outcomes.flatMap((outcome) => outcome.listTags())).toContain('older-wins');
   }
 });

@@ -82,7 +82,7 @@ export const dinner: RunningSystem<PlanFacts, PlanTag> = {
     ...(dinnerScenario as Scenario),
     // A person gives up on a phone that is off before the next turn.
     params: { ...dinnerScenario.params, resendUs: 293 * ms, timeoutUs: 100 * ms },
-    playbackUsPerSecond: 80 * ms,
+    playbackUsPerSecond: 100 * ms,
     workload: [],
     knobs: [],
     actions: [],

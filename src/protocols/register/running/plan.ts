@@ -3,7 +3,7 @@
 import type { Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
 
-/** In the order of their turns. Each person always picks the same dish. */
+/** Each person always picks the same dish. */
 export const PEOPLE = [
   { client: 'ann', name: 'Ann', phone: 'A', dish: 'pizza' },
   { client: 'bob', name: 'Bob', phone: 'B', dish: 'sushi' },
@@ -12,8 +12,11 @@ export const PEOPLE = [
 
 type Person = (typeof PEOPLE)[number];
 
-/** A plan's value is the number of its turn, so that no two plans are equal. */
-export const getChooser = (turn: number): Person => PEOPLE[turn % PEOPLE.length] as Person;
+/**
+ * A plan's value is the number of its turn, so that no two plans are equal. Turns go from Cem to Bob to Ann, so that in
+ * two of three ties the older plan wins, and a learner soon sees one.
+ */
+export const getChooser = (turn: number): Person => PEOPLE.at(-1 - (turn % PEOPLE.length)) as Person;
 
 export const getPhoneOwner = (phone: string): Person =>
   PEOPLE.find((person) => person.phone === phone) as Person;
