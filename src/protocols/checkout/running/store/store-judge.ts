@@ -173,9 +173,11 @@ export function createStoreJudge(
   function judge(purchase: TrackedPurchase, nowUs: Micros): void {
     const state = getState(purchase, params);
     if (!state || state === purchase.state) return;
+    // An outcome keeps the stage of its moment. So a forgotten order stays open until the check has flagged it.
+    const isForgotten = purchase.crashedAt !== undefined && !purchase.state && purchase.charges.length === 1;
     purchase.state = state;
     if (state === 'lost') counts.lostCount++;
-    decide(purchase, state, nowUs);
+    if (!(isForgotten && isUnchecked(purchase))) decide(purchase, state, nowUs);
   }
 
   function countError({ chargedAt }: TrackedPurchase): void {

@@ -300,6 +300,17 @@ describe('the judge of the store', () => {
     }
   });
 
+  it('shows the flag on the stage of an order that a crash has erased', () => {
+    const system = createStore({ lossyService: 'warehouse', dashboard: true });
+    const params = { timeouts: true, deduplicates: true, metrics: true, outbox: true };
+    const { session, waitGaps } = recordSession(system, [{ params }]);
+    waitGaps(4.5);
+    session.apply({ type: 'crash', node: 'shop' });
+    waitGaps(12);
+    const caught = session.runs[0]?.outcomes.find((outcome) => outcome.listTags().includes('caught'));
+    expect(caught?.moment.facts).toMatchObject({ overdueCount: 1 });
+  });
+
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
     const seen = new Set<string>();
     const known = new Set([
