@@ -28,8 +28,8 @@ const LARGE_ERROR_US = 100 * ms;
 
 function getStatus(order: StampedOrder): Status {
   if (findOrphan(order)) return 'wrong';
-  if (order.rejection) return 'error';
-  if (order.drop) return 'unknown';
+  // An order that stops after its payment has had an effect.
+  if (order.rejection || order.drop) return order.steps.length > 1 ? 'unknown' : 'error';
   return listLeftOut(order).length > 0 ? 'unsynced' : 'right';
 }
 

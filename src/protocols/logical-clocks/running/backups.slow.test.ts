@@ -1,5 +1,6 @@
-import { cross, range } from 'd3-array';
+import { cross, group, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
+import type { RunSnapshot } from '#/engine/contracts';
 import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
 import {
   type Claim,
@@ -12,6 +13,7 @@ import {
 import type { Entry, NodeId } from '#/engine/sim';
 import { ms, second } from '#/engine/units';
 import { sortLines } from '../merged-log';
+import { backupSpec } from '../spec';
 import type { LogLine } from '../types';
 import type { BackupFacts } from './backup-judge';
 import { backups, MAX_OFFSET_US } from './backups';
@@ -75,7 +77,7 @@ function createOracle(trace: readonly Entry[], maxOffsetUs: number) {
     const late = own.filter(({ l }) => l > last.at);
     const statuses = {
       wrong: effect,
-      error: isRejected,
+      error: own.length === 1,
       unknown: own.length < 3,
       unsynced: late[0],
       right: true,
@@ -192,6 +194,34 @@ describe('the judge of backups', () => {
     }
   });
 
+  it('calls an order unfinished exactly if the spec misses a step, and the spec’s rules for timestamps hold', () => {
+    const verdicts = new Set<boolean>();
+    for (const run of runs) {
+      const orders = group(readLines(run.trace), ({ call }) => call);
+      for (const { id, status } of listFinalOutcomes(run)) {
+        const lines = orders.get(id) ?? [];
+        const { durable, nodes } = backups.scenario;
+        const snapshot = {
+          effects: lines.map((value) => ({ name: 'log', node: value.node, at: value.at, value })),
+          requests: [{ id, node: 'shop', f: 'order', outcome: 'ok' }],
+          view: {
+            params: { sort: 'timestamp', backupUs: 0, ...DESIGNS[run.row]?.params },
+            nodes: nodes.map((node) => ({ ...node, durable: { ...durable?.[node.id], log: lines } })),
+          },
+        };
+        const facts = backupSpec.measure(snapshot as unknown as RunSnapshot);
+        for (const name of ['Lamport timestamps follow causes', 'an effect has the later timestamp'])
+          expect(backupSpec.safety[name]?.findViolation(facts, true)).toBeNull();
+        // A broken order may be unfinished too.
+        if (status === 'wrong') continue;
+        const isUnfinished = backupSpec.liveness['every step is logged']?.findViolation(facts, true) !== null;
+        expect(status === 'error' || status === 'unknown').toBe(isUnfinished);
+        verdicts.add(isUnfinished);
+      }
+    }
+    expect(verdicts.size).toBe(2);
+  });
+
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
     const seen = new Set<string>();
     const known = new Set<string>();
@@ -225,14 +255,11 @@ it('names the delay exactly where wall clocks break a backup, and the limit wher
     session.apply({ type: 'set', slider: 'delay', value: delay });
     session.apply({ type: 'set', slider: 'skew', value: skew });
     waitGaps(4);
-    const statuses = recorded
-      .flatMap(listFinalOutcomes)
-      .filter(({ startUs }) => startUs > 3 * backups.gapUs)
-      .map(({ status }) => status);
+    const outcomes = recorded.flatMap(listFinalOutcomes).filter(({ startUs }) => startUs > 3 * backups.gapUs);
     const { isCrossed, text } = backups.sliders.skew?.describeLimit?.(session.settings.values) ?? {};
     expect([isCrossed, text?.includes('limit')]).toEqual([
-      statuses.includes('wrong'),
-      statuses.includes('error'),
+      outcomes.some(({ status }) => status === 'wrong'),
+      outcomes.some((outcome) => outcome.explain().text.includes('rejected')),
     ]);
   }
 });

@@ -80,7 +80,13 @@ export const backups: RunningSystem<BackupFacts, BackupTag> = {
     const { kind, body } = asMessage<ClockMessages>(message);
     return kind === 'job' ? 'order' : `ready ${body.time ? formatStamp(body.time) : ''}`;
   },
-  statusNames: { right: 'fine', unsynced: 'left out', wrong: 'broken', error: 'rejected', unknown: 'stuck' },
+  statusNames: {
+    right: 'fine',
+    unsynced: 'left out',
+    wrong: 'broken',
+    error: 'not paid',
+    unknown: 'paid, no pizza',
+  },
   // A hybrid clock starts at the time 0, so an order at that time would get a counter.
   getRequests: (index) => (index > 0 ? [{ node: 'shop', op: { f: 'order', value: 'pizza' } }] : []),
   actions: {},
