@@ -1,13 +1,15 @@
 import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
+import type { RunSnapshot } from '#/engine/contracts';
 import { getNodeDisk, getRoleNodes } from '#/engine/contracts/selectors';
-import type { KeptOutcome } from '#/engine/running/endless-run';
+import type { EndlessRun, KeptOutcome } from '#/engine/running/endless-run';
 import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
-import type { Change, Design } from '#/engine/running/session';
+import { type Change, type Design, KEPT_GAPS } from '#/engine/running/session';
 import { type Claim, checkClaims, traceMessages } from '#/engine/running/trace-oracle.fixture';
 import type { Entry, RunHistory } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { getFailovers } from '../failovers';
+import { failoverSpec } from '../spec';
 import type { Primary, Receipt } from '../types';
 import { FIRST_LOG, type Log, type TakeoverDisk } from './roles';
 import { takeover } from './takeover';
@@ -42,7 +44,10 @@ const plays = [
   play(set('loss', 80), 6, crash('A'), 6, { type: 'restart', node: 'A' }, crash('B'), 6),
 ];
 const runs = plays.flatMap(({ session, runs: recorded }) =>
-  recorded.map((run, row) => ({ ...run, row, facts: session.runs[row]?.getMoment().facts as TakeoverFacts })),
+  recorded.map((run, row) => {
+    const { view, facts } = (session.runs[row] as EndlessRun).getMoment();
+    return { ...run, row, view, facts: facts as TakeoverFacts };
+  }),
 );
 type Run = (typeof runs)[number];
 
@@ -252,6 +257,52 @@ describe('the judge of takeovers', () => {
       expect(run.facts.lostCount).toBe(lost.size);
       expect(run.facts.waitingCount).toBeLessThanOrEqual(3);
       if (run.row === 2) expect(lost.size).toBe(0);
+    }
+  });
+
+  it('agrees with the spec’s liveness after the repair: only lost orders are unavailable, and no order stays open', () => {
+    for (const run of runs) {
+      const { readLog, receipts, placed, lost, invocations } = readRun(run);
+      const confirmed = new Set(receipts.map(({ value }) => (value as Receipt).id));
+      const snapshot = {
+        effects: receipts.map((write) => ({ ...write, name: write.key })),
+        requests: [...placed].map((id) => ({
+          id,
+          outcome: confirmed.has(id) ? 'ok' : 'open',
+          startedAt: invocations[id - 1]?.at,
+        })),
+        view: {
+          ...run.view,
+          nodes: run.view.nodes.map((node) => ({
+            ...node,
+            durable: { ...node.durable, log: readLog(node.id, Infinity).map((id) => ({ id })) },
+          })),
+        },
+        // The last orders are still under way.
+        repairedAt: run.view.at - 4 * takeover.gapUs,
+        counts: { total: placed.size, failed: 0, unanswered: 0 },
+        unstarted: 0,
+        faults: [],
+        outages: [],
+        hasEnded: true,
+        getName: String,
+      };
+      const facts = failoverSpec.measure(snapshot as unknown as RunSnapshot) as Record<
+        'unavailableOrders' | 'waitingOrders',
+        { id: number }[]
+      >;
+      expect(new Set(facts.unavailableOrders.map(({ id }) => id))).toEqual(lost);
+      expect(facts.waitingOrders).toEqual([]);
+      const outcomes = listFinalOutcomes(run);
+      const listIds = (status: string) => outcomes.filter((other) => other.status === status).map(toId);
+      // An order that has left the strip gets no new outcome.
+      const confirmedOnStrip = receipts.flatMap(({ at, value }) => {
+        const { id } = value as Receipt;
+        return at - Number(invocations[id - 1]?.at) < (KEPT_GAPS - 1) * takeover.gapUs ? id : [];
+      });
+      expect(listIds('unknown').filter((id) => confirmedOnStrip.includes(id))).toEqual([]);
+      // The spec's “customers can order” counts the orders that were never placed.
+      expect(listIds('error')).toEqual(range(1, invocations.length + 1).filter((id) => !placed.has(id)));
     }
   });
 

@@ -1,21 +1,22 @@
 import { group, max, range, sum } from 'd3-array';
 import { expect, it } from 'vitest';
+import { getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import { createSnapshot } from '#/engine/results/snapshot';
 import type { EndlessRun } from '#/engine/running/endless-run';
 import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
-import type { Change, Design } from '#/engine/running/session';
+import { type Change, type Design, KEPT_GAPS } from '#/engine/running/session';
 import {
   type Claim,
   checkClaims,
   type TracedMessage,
   traceMessages,
 } from '#/engine/running/trace-oracle.fixture';
-import type { Entry, Json } from '#/engine/sim';
+import type { Entry, EntryOf, Json } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { bookSpec } from '../spec';
 import { books } from './books';
 import type { BookFacts } from './books-judge';
-import type { Delivery } from './roles';
+import type { Delivery, QueueState } from './roles';
 
 const DESIGNS: readonly Design[] = [
   { params: {} },
@@ -60,6 +61,36 @@ it('finds exactly the orders whose own history breaks the spec, which is of one 
     expect(new Set(wrong.map(({ id }) => toNumber(id)))).toEqual(new Set(doubled.map(([number]) => number)));
     if (run.row === 2) expect(wrong).toEqual([]);
   }
+});
+
+it('says that an order has no book exactly where the spec finds Ann waiting, and the spec finds no job lost', () => {
+  const verdicts = new Set<boolean>();
+  for (const run of runs) {
+    const { view } = run.moment;
+    const queued = getNodeState<QueueState>(getRoleNodes(view, 'queue')[0])?.jobs ?? [];
+    for (const { id, status, startUs } of listFinalOutcomes(run).filter(
+      (outcome) => outcome.status !== 'error',
+    )) {
+      const number = toNumber(id);
+      // This queue has its jobs in memory, and the spec reads them from a disk.
+      const value = { status: queued.some((job) => job.number === number) ? 'visible' : 'deleted' };
+      const history = [
+        { type: 'persisted', node: 'queue', at: 0, key: 'job', value } as unknown as EntryOf<'persisted'>,
+        ...listBooks(run.trace).filter((book) => read(book.value).number === number),
+      ];
+      const state = { view, history, metrics: null };
+      const facts = bookSpec.measure(createSnapshot(books.scenario, books.module, bookSpec, state, false));
+      const findViolation = (name: string) => bookSpec.liveness[name]?.findViolation(facts, false);
+      expect(findViolation('no job is lost')).toBeNull();
+      // An order that has left the strip gets no new outcome.
+      if (Number(history[1]?.at) - startUs >= (KEPT_GAPS - 1) * books.gapUs) continue;
+      // A job that has its book and still waits for a “delete” is right for the judge.
+      const isWaiting = findViolation('the job leaves the queue')?.text === 'Ann still waits for her book.';
+      expect(status === 'unsynced').toBe(isWaiting);
+      verdicts.add(isWaiting);
+    }
+  }
+  expect(verdicts.size).toBe(2);
 });
 
 /** Rebuilds an order from the trace up to its outcome. */

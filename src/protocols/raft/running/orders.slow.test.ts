@@ -1,5 +1,6 @@
 import { group, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
+import type { RunSnapshot } from '#/engine/contracts';
 import type { KeptOutcome } from '#/engine/running/endless-run';
 import {
   listFinalOutcomes,
@@ -16,7 +17,16 @@ import {
   traceMessages,
 } from '#/engine/running/trace-oracle.fixture';
 import type { EntryOf, RequestRecord } from '#/engine/sim';
-import { type Commit, findIncompleteLeader, findStaleRead, findTwoLeaders, type Leader } from '../safety';
+import {
+  type Commit,
+  findConflictingCommits,
+  findConflictingLogs,
+  findIncompleteLeader,
+  findLostWrites,
+  findStaleRead,
+  findTwoLeaders,
+  type Leader,
+} from '../safety';
 import type { OrderFacts } from './order-judge';
 import type { OrderLog, OrderMessages } from './order-roles';
 import { orders } from './orders';
@@ -367,6 +377,47 @@ describe('the judge of orders', () => {
       if (stale.length > 0) harms.add(`${row} stale`);
     }
     expect([...harms].sort()).toEqual(['1 lost', '1 stale', '2 stale']);
+  });
+
+  it('finds every write that the spec finds erased, and loses orders only where commits conflict', () => {
+    const toEntry = (entry: LogEntry) => ({
+      ...entry,
+      call: entry.isNoOp ? null : entry.order,
+      f: 'write',
+      value: entry.order,
+    });
+    for (const { oracle, row } of runs) {
+      const { logs, saved, losses, getLog } = oracle;
+      const effects = logs.map(({ node, whole }) => ({ name: 'log', node, value: whole.map(toEntry) }));
+      const nodes = ['S1', 'S2', 'S3'].map((id) => ({
+        role: 'server',
+        durable: { log: getLog(id, Infinity)?.whole.map(toEntry) },
+      }));
+      const requests = saved.map(({ number }) => ({ id: number, f: 'write', outcome: 'ok' }));
+      const snapshot = { effects, requests, view: { nodes, messages: [] } } as unknown as RunSnapshot;
+      expect(findConflictingLogs(snapshot)).toBeNull();
+      // The judge also counts an order that a leader lacked, even if some disk still has it at the end.
+      expect(losses.map(({ call }) => call.number)).toEqual(
+        expect.arrayContaining(findLostWrites(snapshot).map(({ id }) => id)),
+      );
+      const commits = logs.flatMap(({ whole, commitIndex }) =>
+        whole.slice(0, commitIndex).map((entry) => ({ value: { entry: toEntry(entry) } })),
+      );
+      const hasConflict = findConflictingCommits(commits as unknown as Commit[]).length > 0;
+      if (losses.length > 0 || row !== 1) expect(hasConflict).toBe(losses.length > 0);
+    }
+  });
+
+  it('calls a read stale if it shows less than an earlier read did', () => {
+    for (const { oracle, row } of runs) {
+      const reads = oracle.calls.filter(({ invoked, answer }) => invoked.f === 'read' && answer);
+      const older = reads.filter((read, index) =>
+        reads.slice(0, index).some(({ value }) => value > read.value),
+      );
+      expect(older.filter((read) => !oracle.stale.includes(read)).map(({ id }) => `${row} ${id}`)).toEqual(
+        [],
+      );
+    }
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {

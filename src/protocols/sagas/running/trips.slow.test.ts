@@ -237,7 +237,7 @@ function listClaims(trip: OracleTrip, all: readonly OracleTrip[], outcome: KeptO
 }
 
 /** The spec judges one trip, so it gets that trip's disk writes and answer. */
-function violatesSpec({ steps, answer, answeredAt }: OracleTrip): boolean {
+function violatesSpec({ steps, answer, answeredAt }: OracleTrip, kind: 'safety' | 'liveness'): boolean {
   const snapshot = {
     effects: steps.flatMap(({ changes }) => changes.map((change) => ({ ...change, name: 'trip' }))),
     requests: [{ id: 'trip', observation: { value: answer }, endedAt: answeredAt }],
@@ -247,7 +247,7 @@ function violatesSpec({ steps, answer, answeredAt }: OracleTrip): boolean {
     getName: String,
   };
   const facts = tripSpec.measure(snapshot as unknown as RunSnapshot);
-  return Object.values(tripSpec.safety).some((property) => property.findViolation(facts, false));
+  return Object.values(tripSpec[kind]).some((property) => property.findViolation(facts, false));
 }
 
 describe('the judge of trips', () => {
@@ -256,7 +256,7 @@ describe('the judge of trips', () => {
     for (const run of runs) {
       const all = createOracle(run)(Infinity);
       expect(all.slice(0, -2).filter(({ isQuiet }) => !isQuiet)).toEqual([]);
-      const violations = all.filter((trip) => trip.isQuiet && violatesSpec(trip));
+      const violations = all.filter((trip) => trip.isQuiet && violatesSpec(trip, 'safety'));
       const wrong = listFinalOutcomes(run).filter(({ status }) => status === 'wrong');
       // The spec also counts a late booking that a later “cancel” has undone by luck.
       const lasting = violations.filter(({ kept }) => kept.length > 0);
@@ -266,6 +266,14 @@ describe('the judge of trips', () => {
       counts[run.row] = (counts[run.row] ?? 0) + violations.length;
     }
     expect(counts.map((count) => count > 0)).toEqual([true, true, false]);
+  });
+
+  it('calls a trip right exactly if it meets the spec’s liveness, because no service is ever full', () => {
+    for (const run of runs) {
+      const statuses = new Map(listFinalOutcomes(run).map(({ id, status }) => [toNumber(id), status]));
+      for (const trip of createOracle(run)(Infinity).filter(({ isQuiet }) => isQuiet))
+        expect(statuses.get(trip.number) === 'right').toBe(!violatesSpec(trip, 'liveness'));
+    }
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {

@@ -166,7 +166,10 @@ function createOracle(trace: readonly Entry[]) {
 }
 
 /** Runs the protocol's own clients, which write at the moments at which Shop and Billing did. */
-function replayWithClients({ trace, params, nowUs }: (typeof runs)[number]) {
+function replayWithClients(
+  { trace, params, nowUs }: (typeof runs)[number],
+  untilUs = nowUs + cancellations.gapUs,
+) {
   const system = { ...cancellations, module: { ...clockStore, minimums: {} } };
   const history: HistoryEvent[] = [];
   const ownParams = { ...params, gossipUs: 0, timeoutUs: 120 * ms };
@@ -174,7 +177,7 @@ function replayWithClients({ trace, params, nowUs }: (typeof runs)[number]) {
   const runUntil = (atUs: number) => {
     while ((simulation.nextAt() ?? Infinity) <= atUs) simulation.next();
   };
-  for (const entry of trace) {
+  for (const entry of trace.filter(({ at }) => at <= untilUs)) {
     if (entry.type === 'command' && entry.command.verb !== 'invoke') {
       runUntil(entry.at);
       expect(simulation.apply(entry.command, entry.at)).toBeNull();
@@ -184,7 +187,7 @@ function replayWithClients({ trace, params, nowUs }: (typeof runs)[number]) {
     const op = { f: 'write', value: entry.from === 'shop' ? 'ordered' : 'cancelled' };
     expect(simulation.apply({ verb: 'invoke', node: entry.from, op }, entry.at)).toBeNull();
   }
-  runUntil(nowUs + cancellations.gapUs);
+  runUntil(untilUs);
   return createSnapshot(
     system.scenario,
     clockStore,
@@ -217,6 +220,36 @@ describe('the judge of cancellations', () => {
         verdicts.add(status === 'wrong');
       }
       if (run.params.timestamps === 'oracle') expect(lost).toEqual([]);
+    }
+    expect(verdicts.size).toBe(2);
+  });
+
+  it('calls an order unknown exactly if the spec finds a write of it without an answer', () => {
+    const verdicts = new Set<boolean>();
+    for (const run of runs) {
+      const { shortfall } = orderSpec.measure(replayWithClients(run)) as {
+        shortfall: { startedAt: number }[];
+      };
+      const unanswered = shortfall.map(({ startedAt }) => startedAt - (startedAt % cancellations.gapUs));
+      for (const { startUs, status } of listFinalOutcomes(run)) {
+        expect(status === 'unknown').toBe(unanswered.includes(startUs));
+        verdicts.add(status === 'unknown');
+      }
+    }
+    expect(verdicts.size).toBe(2);
+  });
+
+  it('calls a cancelled order unsynced exactly if the spec finds that the servers disagree at its end', () => {
+    const verdicts = new Set<boolean>();
+    for (const run of runs) {
+      const outcomes = listFinalOutcomes(run).filter(({ status }) => ['right', 'unsynced'].includes(status));
+      const sample = [...new Map(outcomes.map((outcome) => [outcome.status, outcome])).values()];
+      for (const { endUs, status } of sample) {
+        const facts = orderSpec.measure(replayWithClients(run, endUs));
+        const violation = orderSpec.liveness['replicas agree']?.findViolation(facts, false);
+        expect(status === 'unsynced').toBe(violation !== null);
+        verdicts.add(status === 'unsynced');
+      }
     }
     expect(verdicts.size).toBe(2);
   });
