@@ -44,6 +44,15 @@ export function readSystem(text: string): System | SystemError {
   }
 }
 
+/** Each edit lists all saved systems several times, and decoding one is most of that. */
+const systemsByEntry = new WeakMap<StoredSystem, System | SystemError>();
+
+function readStored(entry: StoredSystem): System | SystemError {
+  const system = systemsByEntry.get(entry) ?? readSystem(splitSource(entry.source ?? '').text);
+  systemsByEntry.set(entry, system);
+  return system;
+}
+
 /**
  * Lists what is saved, newest first. Two tabs or an import can leave several versions with one key. The newest keeps
  * it, and each other is listed as a system of its own, so that none is lost.
@@ -51,13 +60,14 @@ export function readSystem(text: string): System | SystemError {
  */
 export function listSaved(stored: readonly StoredSystem[]): SavedSystem[] {
   const keys = new Set<string>();
-  return stored.toReversed().flatMap(({ id, revision, source }) => {
+  return stored.toReversed().flatMap((entry) => {
+    const { id, revision, source } = entry;
     if (source === null) return [];
-    const { key, text } = splitSource(source);
+    const { key } = splitSource(source);
     const isTaken = key === '' || keys.has(key);
     keys.add(key);
     if (isTaken && isWinKey(key)) return [];
     // A tab uses its id again, so the id alone may already be the key of an earlier version.
-    return { key: isTaken ? `${id}-${revision}` : key, storedId: id, system: readSystem(text) };
+    return { key: isTaken ? `${id}-${revision}` : key, storedId: id, system: readStored(entry) };
   });
 }

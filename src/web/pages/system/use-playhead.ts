@@ -1,7 +1,7 @@
 /** The playhead of a replay. It is a store of its own, so that only what moves is drawn on each frame. */
 
 import { useEffect, useMemo } from 'react';
-import { createStore, type StoreApi } from 'zustand/vanilla';
+import { createStore, type StoreApi, useStore } from 'zustand';
 import type { Replay } from '#/course/system/replay';
 import { useReducedMotion } from '#/web/ui/use-reduced-motion';
 
@@ -24,6 +24,17 @@ export const getEndS = ({ seconds }: Replay): number => seconds - 0.01;
 /** Returns the last moment of the fault. Playback stops there, because that is the picture that the reasons describe. */
 export const getHoldS = (replay: Replay): number =>
   Math.min(getEndS(replay), (replay.faultSpan?.[1] ?? Infinity) - 0.01);
+
+/** Numbers that change more often can't be read, and each change of the page can make a frame late. */
+const MAX_UPDATES_PER_S = 2;
+
+/** Returns the whole second that the numbers show. During playback it moves in steps. */
+export function useShownSecond(playhead: Playhead, replay: Replay | null): number {
+  const stepS = replay ? Math.ceil(getSpeed(replay) / MAX_UPDATES_PER_S) : 1;
+  return useStore(playhead, ({ timeS, isPlaying }) =>
+    Math.floor(isPlaying ? timeS - (timeS % stepS) : timeS),
+  );
+}
 
 export function usePlayhead(replay: Replay | null): Playhead {
   const isMotionReduced = useReducedMotion();

@@ -1,6 +1,6 @@
 /** Computes a system's table and the playback of one fault, each in a worker. An edit cancels what is stale. */
 
-import { useEffect, useEffectEvent, useState } from 'react';
+import { startTransition, useEffect, useEffectEvent, useState } from 'react';
 import type { Table } from '#/course/system/compare';
 import { type Fault, getFaultKey, getRowKey, isSameFault, listFaults } from '#/course/system/fault';
 import type { System } from '#/course/system/system';
@@ -49,7 +49,7 @@ function useRows(system: System, isWanted: boolean) {
     let rows: readonly Row[] = [];
     const onProgress = (row: Row) => {
       rows = [...rows, row];
-      setJob({ key, rows, hasFailed: false });
+      startTransition(() => setJob({ key, rows, hasFailed: false }));
     };
     tableClient.run('reportRows', getSystem(), { signal: controller.signal, onProgress }).then(
       () => {
@@ -99,7 +99,7 @@ export function usePlayedFault(
     if (key === null) return;
     const controller = new AbortController();
     playClient.run('playFault', getInput(), { signal: controller.signal }).then(
-      (value) => setPlayed({ key, value }),
+      (value) => startTransition(() => setPlayed({ key, value })),
       // The table's worker fails for the same reasons, and the page reports that.
       () => {},
     );

@@ -199,7 +199,9 @@ export function Diagram({ system, rows, selection, played, playhead, isPrinting,
               );
             })}
           </svg>
-          {played?.replay && <Dots arrows={arrows} replay={played.replay} playhead={playhead} />}
+          {played?.replay && (
+            <Dots layout={layout} scale={scale} replay={played.replay} playhead={playhead} />
+          )}
           <button
             type="button"
             ref={placeBox(boxes.get(USERS) as Box)}

@@ -1,8 +1,9 @@
 /** The calls under way, as dots on their arrows. One dot stands for many calls. */
 
-import { useMemo } from 'react';
-import { useStore } from 'zustand';
+import { useLayoutEffect, useMemo } from 'react';
 import type { Replay, Traffic } from '#/course/system/replay';
+import { circlePath, path, type Shape } from '#/web/drawing/shapes';
+import { useShapeCanvas } from '#/web/stage/motion/use-shape-canvas';
 import { getSpeed, type Playhead } from '../use-playhead';
 import styles from './Diagram.module.css';
 import type { Arrow, Point } from './layout-diagram';
@@ -15,6 +16,12 @@ interface Dot {
   readonly sentS: number;
   readonly type: 'call' | 'retry' | 'failure';
 }
+
+const LOOKS: Readonly<Record<Dot['type'], Shape>> = {
+  call: path(circlePath([0, 0], 4), { fill: '--blue' }),
+  retry: path(circlePath([0, 0], 3.5), { fill: '--well', stroke: '--amber', width: 3 }),
+  failure: path('M-4 -4h8v8h-8z', { fill: '--vermilion' }),
+};
 
 /** Emits more dots for more calls, but not in proportion, so that both a trickle and a storm can be seen. */
 function listDots(traffic: readonly Traffic[], flightS: number): Dot[] {
@@ -35,43 +42,47 @@ function listDots(traffic: readonly Traffic[], flightS: number): Dot[] {
   return dots;
 }
 
-function getPointAt(points: readonly Point[], share: number): Point {
+function getPointAt(points: readonly Point[], share: number): [number, number] {
   const position = share * (points.length - 1);
   const from = points[Math.floor(position)] as Point;
   const to = points[Math.ceil(position)] as Point;
   const rest = position % 1;
-  return { x: from.x + (to.x - from.x) * rest, y: from.y + (to.y - from.y) * rest };
+  return [from.x + (to.x - from.x) * rest, from.y + (to.y - from.y) * rest];
 }
 
-export function Dots({
-  arrows,
-  replay,
-  playhead,
-}: {
-  arrows: readonly Arrow[];
+interface DotsProps {
+  layout: { readonly arrows: readonly Arrow[]; readonly width: number; readonly height: number };
+  /** CSS pixels per unit of the layout. */
+  scale: number;
   replay: Replay;
   playhead: Playhead;
-}) {
-  const timeS = useStore(playhead, (state) => state.timeS);
+}
+
+/** Paints on a canvas, because a change to the DOM on each frame makes a slow CPU walk the whole page. */
+export function Dots({ layout: { arrows, width, height }, scale, replay, playhead }: DotsProps) {
+  const { props, paint } = useShapeCanvas([width, height], scale);
   const flightS = FLIGHT_S * getSpeed(replay);
   const flows = useMemo(
     () => arrows.map(({ id, points }) => ({ points, dots: listDots(replay.traffic[id] ?? [], flightS) })),
     [arrows, replay, flightS],
   );
-  // One path of round dots for each type, so that a frame changes three attributes.
-  const paths = { call: '', retry: '', failure: '' };
-  for (const { points, dots } of flows)
-    for (const { sentS, type } of dots) {
-      if (sentS > timeS || sentS < timeS - flightS) continue;
-      const { x, y } = getPointAt(points, Math.min(1, (timeS - sentS) / flightS));
-      paths[type] += `M${x.toFixed(1)} ${y.toFixed(1)}h0`;
-    }
-  return (
-    <svg className={styles.dots} aria-hidden="true">
-      <path className={styles.call} d={paths.call} />
-      <path className={styles.retry} d={paths.retry} />
-      <path className={styles.retryHole} d={paths.retry} />
-      <path className={styles.failure} d={paths.failure} />
-    </svg>
-  );
+  function draw(timeS: number): Shape[] {
+    const flying = flows.flatMap(({ points, dots }) =>
+      dots
+        .filter(({ sentS }) => sentS <= timeS && sentS >= timeS - flightS)
+        .map(({ sentS, type }) => ({ type, at: getPointAt(points, Math.min(1, (timeS - sentS) / flightS)) })),
+    );
+    return Object.entries(LOOKS).map(([key, look]) => ({
+      type: 'copies',
+      key: `system ${key}`,
+      shapes: [look],
+      size: [10, 10],
+      points: flying.filter(({ type }) => type === key).map(({ at }) => at),
+    }));
+  }
+  useLayoutEffect(() => {
+    paint(draw(playhead.getState().timeS));
+    return playhead.subscribe(({ timeS }) => paint(draw(timeS)));
+  });
+  return <canvas {...props} className={styles.dots} />;
 }

@@ -1,13 +1,12 @@
 /** The line below a part's name: what it is, or during playback, its workers and its queue. */
 
-import { useStore } from 'zustand';
 import { getFailedPart } from '#/course/system/fault';
 import { formatRounded } from '#/course/system/format';
 import { hasWorkers, type Part } from '#/course/system/system';
 import { formatCount } from '#/engine/text';
 import { cx } from '#/web/ui';
 import type { PlayedFault } from '#/web/workers/system-jobs';
-import type { Playhead } from '../use-playhead';
+import { type Playhead, useShownSecond } from '../use-playhead';
 import styles from './Diagram.module.css';
 
 function describePart({ type, workers, replicas, hitPercent }: Part): string {
@@ -44,7 +43,7 @@ export function PartMeter({
   played: PlayedFault | null;
   playhead: Playhead;
 }) {
-  const second = useStore(playhead, ({ timeS }) => Math.floor(timeS));
+  const second = useShownSecond(playhead, played?.replay ?? null);
   const frame = played?.replay?.parts[part.id]?.[second];
   if (!played?.replay || !frame) return <span className={styles.meter}>{describePart(part)}</span>;
   const { fault } = played.row;

@@ -1,7 +1,6 @@
 /** What became of each kind of request, second by second, with the playhead. */
 
 import { memo } from 'react';
-import { useStore } from 'zustand';
 import { formatSeconds } from '#/course/system/format';
 import type { Replay } from '#/course/system/replay';
 import { describeShares } from '#/course/system/report';
@@ -11,7 +10,7 @@ import type { System } from '#/course/system/system';
 import { formatDuration } from '#/engine/text';
 import { ms } from '#/engine/units';
 import { attachUnits } from '#/web/ui';
-import type { Playhead } from '../use-playhead';
+import { type Playhead, useShownSecond } from '../use-playhead';
 import styles from './RunTimeline.module.css';
 
 const STATUSES = ['failed', 'slow', 'served'] as const;
@@ -47,7 +46,7 @@ interface PlayheadProps {
 }
 
 function Scrubber({ replay, playhead }: PlayheadProps) {
-  const second = useStore(playhead, ({ timeS }) => Math.floor(timeS));
+  const second = useShownSecond(playhead, replay);
   return (
     <input
       type="range"
