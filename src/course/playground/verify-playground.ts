@@ -42,7 +42,7 @@ function checkData({ system, rows, sliders, meters, goals }: Playground): string
   );
   const problems = {
     'Give it two to four rows.': rows.length < 2 || rows.length > 4,
-    'Give it two or three sliders of its system.':
+    [`Give it two or three of its system’s sliders: ${Object.keys(system.sliders).join(', ')}.`]:
       sliders.length < 2 || sliders.length > 3 || sliders.some((id) => !system.sliders[id]),
     'Give it at most three meters.': meters.length > 3,
     'A meter names clients that the system doesn’t have.': meters.some(
@@ -59,6 +59,22 @@ function checkData({ system, rows, sliders, meters, goals }: Playground): string
     }),
   };
   return Object.entries(problems).flatMap(([text, isFound]) => (isFound ? text : []));
+}
+
+/** A slider that no row owns sets every row, also while it is out of sight. */
+function checkParams({ system, rows }: Playground): string[] {
+  return Object.entries(system.sliders).flatMap(([slider, { defaultValue, getCommands }]) => {
+    if (rows.some(({ ownSliders }) => ownSliders?.includes(slider))) return [];
+    const sets = getCommands(defaultValue).flatMap((command) => (command.verb === 'set' ? command : []));
+    return rows.flatMap(({ id, params }) =>
+      sets
+        .filter(({ param, value }) => (params[param] ?? value) !== value)
+        .map(
+          ({ param }) =>
+            `The slider “${slider}” overrides “${param}” of the row “${id}”. List it in another row’s ownSliders.`,
+        ),
+    );
+  });
 }
 
 function checkGoal(playground: Playground, goal: Goal): string[] {
@@ -97,7 +113,7 @@ function checkRows(playground: Playground): string[] {
 
 /** Returns what is wrong with a playground, as sentences for its author. */
 export function verifyPlayground(playground: Playground): string[] {
-  const errors = checkData(playground);
+  const errors = [...checkData(playground), ...checkParams(playground)];
   if (errors.length > 0) return errors;
   try {
     return [...playground.goals.flatMap((goal) => checkGoal(playground, goal)), ...checkRows(playground)];
