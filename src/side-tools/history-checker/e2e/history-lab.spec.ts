@@ -263,7 +263,7 @@ test('opens a shared history, and Undo restores the previous draft', async ({ pa
   await page.goto('history/#h=v1.broken');
   await page.reload();
   await waitForPage(page);
-  await expect(page.locator('[data-notice=error]')).toContainText('This link is damaged');
+  await expect(page.locator('[data-notice=error]')).toContainText('The link is cut short or damaged');
 });
 
 test('has an example that separates each pair of adjacent models', async ({ page }) => {
