@@ -9,13 +9,11 @@ import { fileURLToPath } from 'node:url';
 import { chromium, expect, type Locator, type Page } from '@playwright/test';
 import { ensureBrowser } from '../src/tooling/scripts/browsers.mjs';
 import { serve } from '../src/tooling/scripts/serve.mjs';
-import { getByPart, waitForPage } from './support/actions';
-import { feedback } from './support/frame';
-import { openArticle } from './support/lesson-puzzles';
+import { button, getByPart, waitForPage } from './support/actions';
 import { getBox, getCentre, move, type Point } from './support/stage';
 
 const DIST = fileURLToPath(new URL('../dist/', import.meta.url));
-const GIF_FILE = fileURLToPath(new URL('../.github/lesson.gif', import.meta.url));
+const GIF_FILE = fileURLToPath(new URL('../.github/playground.gif', import.meta.url));
 const PREVIEW_FILE = fileURLToPath(new URL('../public/preview.png', import.meta.url));
 const FRAME_MS = 80;
 const MAX_FRAMES = 500;
@@ -80,34 +78,39 @@ async function createRecorder(panel: Locator) {
   return { frames, captureFrame, moveTo, wait: (durationMs: number) => moveTo(position, durationMs) };
 }
 
-/** Plays the opening of the CAP lesson: an update is dragged a little late, and then late enough to win. */
-async function recordLesson(page: Page): Promise<Buffer[]> {
+/** Plays the playground of the CAP lesson: a slider is dragged, a replica is cut off, and a wrong answer is explained. */
+async function recordPlayground(page: Page): Promise<Buffer[]> {
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.clock.install({ time: 0 });
-  const panel = await openArticle(page, 'cap');
-  const head = panel.locator('[data-head="replicate 1 A>B"]');
-  await head.waitFor({ state: 'attached' });
+  await page.goto('learn/cap/?playground=row:any#sandbox');
+  await waitForPage(page);
+  const panel = getByPart(page, 'playground');
+  await button(panel, 'Run faster').click();
+  await panel.scrollIntoViewIfNeeded();
   await page.clock.pauseAt(3_600_000);
   await page.evaluate(drawPointer);
   const { frames, captureFrame, moveTo, wait } = await createRecorder(panel);
 
-  async function dragHead(distancePx: number, verdict: string): Promise<void> {
-    const start = await getCentre(head);
-    await moveTo(start, 640);
-    while (!(await getByPart(panel, 'lane-hint').isVisible())) await captureFrame();
-    await wait(640);
+  async function drag(from: Point, to = from): Promise<void> {
+    await moveTo(from, 560);
     await page.mouse.down();
-    await moveTo(move(start, distancePx, 0), 960);
+    await moveTo(to, to === from ? FRAME_MS : 960);
     await page.mouse.up();
-    await moveTo(move(start, distancePx + 70, 30), 320);
-    while (!(await panel.getAttribute('data-tone'))) await captureFrame();
-    await expect(feedback(panel)).toContainText(verdict);
-    await wait(3200);
   }
 
-  await wait(1200);
-  await dragHead(60, 'Not yet');
-  await dragHead(260, 'You win');
+  await wait(800);
+  const slider = await getBox(panel.getByRole('slider').first());
+  const thumb = move(slider, 11, slider.height / 2);
+  await drag(thumb, move(thumb, slider.width / 6, 0));
+  await wait(800);
+  for (const link of ['A–B', 'B–C']) await drag(await getCentre(button(panel, `Cut the link ${link}`)));
+  const wrongBars = panel.locator('[data-row=any] [data-status=wrong]');
+  while ((await wrongBars.count()) === 0) await captureFrame();
+  await wait(2400);
+  const bars = await getBox(wrongBars);
+  await drag(move(bars, bars.width - 5, bars.height - 5));
+  await expect(getByPart(panel, 'why')).toBeVisible();
+  await wait(4000);
   return frames;
 }
 
@@ -135,7 +138,7 @@ const server = await serve({ root: DIST });
 try {
   const page = await browser.newPage({ baseURL: server.url, serviceWorkers: 'block' });
   await writePreview(page);
-  const frames = await recordLesson(page);
+  const frames = await recordPlayground(page);
   writeGif(frames);
   console.log(`Wrote ${frames.length} frames to ${GIF_FILE}. Look at them before you commit.`);
 } finally {
