@@ -9,7 +9,10 @@ import { findDrill } from '#/course/drills/drills';
 import { findCurrent } from '#/course/grading/successors';
 import { createLabSystem } from '#/course/lab/lab-system';
 import { linkSavedRun } from '#/course/lab/link-saved-run';
+import { resizePlayground } from '#/course/playground/playground';
+import { parseSettings, SETTINGS_PARAMETER } from '#/course/playground/settings-link';
 import { readTry } from '#/course/puzzles/live';
+import { isPlaygroundKey } from '#/course/puzzles/playground-keys';
 import { decodeSystem, LINK_PREFIX } from '#/course/system/parse-system';
 import { listSaved } from '#/course/system/stored-systems';
 import { pageIds } from '#/course/tour/tour-order';
@@ -28,10 +31,14 @@ import { formatRemovedWork } from '#/web/progress/format-removed-work';
 import { parseProgress } from '#/web/progress/parse-progress';
 import { TOUR_PREFIX } from '#/web/progress/tour-keys';
 import { matchRoute } from '#/web/router';
+import { stops } from '../../../../lessons/tour';
 import { openDareLink } from '../dares/open-dare-link';
 import { loadIncident } from '../incidents/load-incident';
 import { loadScenario } from '../lab/load-content';
-import { getPlace } from '../tour/tour-progress';
+import { loadPlayground } from '../playground/load-playground';
+import { parsePlaygroundName } from '../playground/playground-name';
+import { isStopDone } from '../tour/tour-marks';
+import { getPlace, hasFinishedTour } from '../tour/tour-progress';
 import { listReleaseLinks, readReleaseFiles } from './releases.fixture';
 
 const progressFiles = readReleaseFiles('progress.json');
@@ -76,12 +83,24 @@ function expectCaseToOpen(id: string, search: string): void {
   expect(parseCaseCode(drill, new URLSearchParams(search).get('case') ?? '')).toHaveProperty('seed');
 }
 
+async function expectSettingsToOpen(name: string, search: string): Promise<void> {
+  const { slug, size } = parsePlaygroundName(name);
+  const playground = await loadPlayground(slug);
+  assert(playground);
+  const text = new URLSearchParams(search).get(SETTINGS_PARAMETER) ?? '';
+  expect(parseSettings(resizePlayground(playground, size), text)).not.toBeNull();
+}
+
 it.each(links)('opens $path of $release', async ({ path, search, hash }) => {
   const route = matchRoute(path);
   if (route.page === 'lab' || route.page === 'embed') return expectScenarioToOpen(hash);
   if (route.page === 'picture') return expectPictureToOpen(hash);
   if (route.page === 'puzzle') return expect(findCurrent(puzzles, route.id)).toBeDefined();
   if (route.page === 'embeddedPuzzle') return expect(findCurrent(puzzles, hash.slice(1))).toBeDefined();
+  if (route.page === 'playground' || route.page === 'embeddedPlayground')
+    return expectSettingsToOpen(hash.slice(1), search);
+  if (route.page === 'lesson' && search.includes(SETTINGS_PARAMETER))
+    return expectSettingsToOpen(route.slug, search);
   if (route.page === 'lesson') return expect(lessons.map(({ slug }) => slug)).toContain(route.slug);
   if (route.page === 'drill') return expectCaseToOpen(route.id, search);
   if (route.page === 'tourScreen') return expect(pageIds).toContain(route.id);
@@ -183,6 +202,17 @@ it('keeps the names, settings, incident, hint, tour and drawing of 4.0.1 through
   expect(JSON.parse(tab.exportJson()).drawings).toHaveLength(1);
 });
 
+it('keeps the tour, the incidents and the playgrounds’ goals of 5.0.0 through an import and a reload', async () => {
+  const browser = new FakeBrowser();
+  await (await browser.open()).importJson(progressFiles['v5-0-0-everything'] ?? '');
+  const { progress } = (await browser.open()).store.getState();
+  expect(stops.filter((stop) => !isStopDone(progress, stop))).toEqual([]);
+  expect(hasFinishedTour(progress)).toBe(true);
+  expect(Object.values(progress.incidents).filter(({ isFinished }) => isFinished)).toHaveLength(8);
+  const goals = Object.entries(progress.puzzles).filter(([key, { best }]) => isPlaygroundKey(key) && best);
+  expect(goals).toHaveLength(120);
+});
+
 it.each(Object.entries(progressFiles))('reads everything in %s', (_, text) => {
   // The course now has only one path, so there is no route to keep.
   const { version, route, drawings = [], ...work } = JSON.parse(text);
@@ -233,7 +263,7 @@ it.each(Object.entries(progressFiles))(
   (_, text) => {
     // An attack on a brief's design is saved as `dare/<brief>/<design>`, and a harder goal as `<puzzle>/<goal>`.
     const ids = Object.keys(JSON.parse(text).puzzles)
-      .filter((key) => !key.startsWith(TOUR_PREFIX))
+      .filter((key) => !key.startsWith(TOUR_PREFIX) && !isPlaygroundKey(key))
       .map((key) => key.replace(/^(?:dare\/)?([^/]+)\/.*/, '$1'));
     expect(ids.filter((id) => !findCurrent([...puzzles, ...finalBreaks], id))).toEqual([]);
   },
