@@ -1,5 +1,4 @@
-import { range } from 'd3-array';
-import { answer, ask, claim, exhibit, option, possibility, run } from '#/course/author';
+import { answer, ask, claim, exhibit, option, possibility, range, run } from '#/course/author';
 import * as variants from './scenario';
 
 const expectLamps = (value: string) => [run.hasFacts({ storedValues: [value, value] })];
