@@ -1,7 +1,7 @@
 /** One system: its goal, the diagram, and the rail that explains or edits what is selected. */
 
 import { greatest } from 'd3-array';
-import { startTransition, useDeferredValue, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { addPart } from '#/course/system/edit';
 import type { ExampleId } from '#/course/system/examples';
 import { type Fault, getFailedPart } from '#/course/system/fault';
@@ -73,11 +73,9 @@ export function SystemFrame({
   }
 
   function showFault(next: Fault | null): void {
-    startTransition(() => {
-      setPicked(getFaultTarget(next));
-      setChosenFault(next);
-      setTab('faults');
-    });
+    setPicked(getFaultTarget(next));
+    setChosenFault(next);
+    setTab('faults');
   }
 
   function getWorstFault(part: string): Fault {
@@ -123,27 +121,10 @@ export function SystemFrame({
   function add(type: PartType, caller: string): void {
     const next = addPart(system, type, caller);
     edit(next);
-    startTransition(() => {
-      setPicked({ type: 'part', id: next.parts.at(-1)?.id ?? caller });
-      setChosenFault(undefined);
-      setTab('settings');
-    });
+    setPicked({ type: 'part', id: next.parts.at(-1)?.id ?? caller });
+    setChosenFault(undefined);
+    setTab('settings');
   }
-
-  const diagram = (
-    <Diagram
-      system={system}
-      rows={isStarted ? table.rows : null}
-      selection={isPrinting ? null : selection}
-      played={isPrinting ? null : played}
-      playhead={playhead}
-      isPrinting={isPrinting}
-      // A new panel is much to render, and a transition lets frames and input through meanwhile.
-      onSelect={(next) => startTransition(() => select(next))}
-    />
-  );
-  // An edit changes most of both the rail and the diagram, and a slow CPU needs a frame for each.
-  const deferredDiagram = useDeferredValue(diagram);
 
   return (
     <section
@@ -160,7 +141,17 @@ export function SystemFrame({
         isStarted={isStarted}
         isMet={isMet}
       />
-      <div className={styles.stage}>{isPrinting ? diagram : deferredDiagram}</div>
+      <div className={styles.stage}>
+        <Diagram
+          system={system}
+          rows={isStarted ? table.rows : null}
+          selection={isPrinting ? null : selection}
+          played={isPrinting ? null : played}
+          playhead={playhead}
+          isPrinting={isPrinting}
+          onSelect={select}
+        />
+      </div>
       {isPrinting && isStarted && <PrintedTable system={system} table={table} />}
       <div className={cx(styles.rail, selection && styles.sheet)}>
         {selection ? (
