@@ -1,4 +1,4 @@
-import { answer, ask, claim, exhibit, option, possibility, range, run } from '#/course/author';
+import { answer, ask, claim, exhibit, listSteps, option, possibility, run } from '#/course/author';
 import * as variants from './scenario';
 
 const expectLamps = (value: string) => [run.hasFacts({ storedValues: [value, value] })];
@@ -13,13 +13,13 @@ export const claims = [
     claim.sweep(`skew-beyond-gap-${i}`, {
       text: '“Off” is lost if B’s clock lags A’s by more than the time between the two writes.',
       variant,
-      knobs: { 'b-clock': range(-300, keptFrom, 10) },
+      knobs: { 'b-clock': listSteps(-300, keptFrom, 10) },
       checks: [run.violates('no write loses to an older one')],
     }),
     claim.sweep(`skew-within-gap-${i}`, {
       text: '“Off” is kept if B’s clock lags A’s by no more than that.',
       variant,
-      knobs: { 'b-clock': range(keptFrom, 301, 10) },
+      knobs: { 'b-clock': listSteps(keptFrom, 301, 10) },
       checks: [expectNoWriteLost],
     }),
   ]),

@@ -1,4 +1,4 @@
-import { answer, ask, claim, exhibit, numbers, option, possibility, range, run } from '#/course/author';
+import { answer, ask, claim, exhibit, listSteps, numbers, option, possibility, run } from '#/course/author';
 import * as variants from './scenario';
 
 export const claims = [
@@ -6,13 +6,13 @@ export const claims = [
     claim.sweep(`conflict-until-seen-${latency}`, {
       text: 'If Bob chooses before Ann’s message arrives, the phones keep both plans.',
       variant: variants.vectorClocks,
-      knobs: { latency: [latency], gap: range(10, latency, 10) },
+      knobs: { latency: [latency], gap: listSteps(10, latency, 10) },
       checks: [run.counts('plans', 2)],
     }),
     claim.sweep(`replaced-once-seen-${latency}`, {
       text: 'If he chooses later, they keep only his.',
       variant: variants.vectorClocks,
-      knobs: { latency: [latency], gap: range(latency, 301, 10) },
+      knobs: { latency: [latency], gap: listSteps(latency, 301, 10) },
       checks: [run.counts('plans', 1)],
     }),
   ]),

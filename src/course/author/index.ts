@@ -1,6 +1,6 @@
 /** The authoring API for scenarios and lessons. Every builder returns plain data, which the schemas validate. */
 
-export { range } from 'd3-array';
+export { range as listSteps } from 'd3-array';
 export * from '#/engine/scenario/builders';
 export { numbers, run } from './checks';
 export { claim, registerHistory } from './claims';

@@ -86,7 +86,7 @@ Import these builders from [\`#/course/author\`](../src/course/author/index.ts).
 | \`breaks(limit)\` | The run is outside this [limit](#limit) |
 | \`withoutNodes(scenario, 'C')\` | The scenario without C and its links, disk, calls and knobs |
 | \`claim.run('paid-twice', variants.lost, { text, checks })\` | A [claim](#claim) about one variant. Kinds not listed here take the form \`claim.sweep('id', { … })\` |
-| \`range(0, 300, 10)\` | The values of a sweep: 0, 10, and so on, below 300 |
+| \`listSteps(0, 300, 10)\` | The values of a sweep: 0, 10, and so on, below 300 |
 | \`claim.always('id', 'linearizable', { text })\` | The property holds in every possible run. Use \`claim.notAlways\` if some run violates it |
 | \`registerHistory(0, [['Ann', 'write', 1, 0, 40], ['Bob', 'read', 0, 50, 60]])\` | A history for a picture or a question: the initial value, then each call with its value, start and end |
 | \`ask.predict('id', 'A lost reply', variants.lost, { question, pauseBefore, section, hints, reason, options, twin })\` | A [question](#question) with its id, name and variant. \`section\` is the heading of the section that explains it. Add \`isScale: true\` if the options are amounts in order, or they are shuffled. Some kinds take no variant: \`ask.fillClocks('id', 'Name', { … })\` |
