@@ -49,7 +49,7 @@ it.each([
   ['v3-1-0-everything', '134 of 140', '165 of 166'],
   ['v3-2-0-everything', '135 of 140', '166 of 166'],
   ['v4-0-0-everything', '135 of 140', '167 of 167'],
-  ['v5-0-0-everything', '239 of 239', '169 of 169'],
+  ['v5-0-0-everything', '239 of 239', '168 of 168'],
 ])('gives %s every point but those of retired work', async (release, questions, puzzles) => {
   for (const cells of await gradeRelease(release)) {
     expect(cells.warnings).not.toMatch(/No work on|Missing from the file|don’t solve it/);
