@@ -29,6 +29,10 @@ test('a learner meets a goal by keyboard, and it is saved', { tag: '@firefox' },
   const panel = await open(page, 'learn/pacelc/#sandbox');
   await panel.getByRole('slider', { name: 'Delay to Singapore' }).press('End');
   await expect(getByPart(panel, 'goal')).toContainText('Done 1 of 3');
+  await expect(getByPart(panel, 'caption-text')).toContainText(/Singapore gave up after 790\sms/);
+  await expect(panel.getByRole('slider', { name: 'Delay to Singapore' })).toBeFocused();
+  await axe('a win', PANEL);
+  await button(panel, 'Show details').press('Enter');
   await expect(getByPart(panel, 'why')).toBeFocused();
   await expect(getByPart(panel, 'why-text')).toContainText(/Singapore gave up after 790\sms/);
   await axe('an explanation', PANEL);
@@ -62,7 +66,7 @@ test.describe('on a phone', () => {
   for (const slug of slugs)
     test(`the playground of ${slug} follows a finger, and fits its box`, async ({ page }) => {
       const panel = await open(page, `learn/${slug}/#sandbox`);
-      // Or else the drag could meet a goal, whose explanation hides the slider.
+      // Or else the drag could meet a goal, which shows the slider’s value at that request.
       await button(panel, 'Pause').click();
       const slider = panel.getByRole('slider').first();
       const before = await slider.inputValue();

@@ -37,7 +37,8 @@ describe('a playground’s player', () => {
     expect(onGoalMet.mock.calls).toEqual([['lose-a-message']]);
     expect(getState().explained).toBeNull();
     player.setDragging(false);
-    expect(getState()).toMatchObject({ row: 2, isGoalMet: true });
+    expect(getState()).toMatchObject({ row: 2, isGoalMet: true, showsLanes: false });
+    expect(player.marked).toBe(getState().explained);
     expect(getState().explained?.explain().text).toContain('lost');
   });
 
@@ -48,6 +49,60 @@ describe('a playground’s player', () => {
     expect(getState().source.view().at).toBe(outcome.endUs);
     expect(ticker.isPending).toBe(false);
     expect(player.getRun(2).outcomes.map(({ id }) => id)).toContain(outcome.id);
+  });
+
+  it('keeps the request of a win when another row comes onto the stage', () => {
+    const { player, play, getState } = start();
+    player.apply({ type: 'set', slider: 'loss', value: 15 });
+    play(44);
+    const won = getState().explained;
+    player.showRow(1);
+    expect(getState()).toMatchObject({ row: 1, explained: { id: won?.id, status: 'right' } });
+    player.togglePause();
+    expect(getState().explained).toBeNull();
+  });
+
+  it('marks the first trouble, and keeps the mark until a later change causes more', () => {
+    const { player, play } = start(3);
+    player.showRow(2);
+    play(5);
+    expect(player.marked).toBeNull();
+    player.apply({ type: 'crash', node: 'C' });
+    play(6);
+    const first = player.marked;
+    expect(first?.explain().text).toContain('C');
+    play(6);
+    expect(player.marked?.id).toBe(first?.id);
+    player.apply({ type: 'crash', node: 'A' });
+    const { nowUs } = player.session;
+    play(6);
+    expect(player.marked?.endUs).toBeGreaterThanOrEqual(nowUs);
+    player.apply({ type: 'repair' });
+    play(60);
+    expect(player.marked).toBeNull();
+  });
+
+  it('marks harm rather than an error', () => {
+    const { player, play } = start(3);
+    player.apply({ type: 'cut', link: 'A-B' });
+    player.apply({ type: 'set', slider: 'loss', value: 30 });
+    play(25);
+    expect(player.marked?.status).toBe('wrong');
+  });
+
+  it('shows a number once it differs between rows or changes, until the next start', () => {
+    const { player, play } = start(3);
+    const listInSight = () =>
+      player.columns.flatMap(({ meter, unchangedText }) => (unchangedText === null ? meter.label : []));
+    play(5);
+    expect(listInSight()).toEqual(['wait']);
+    player.apply({ type: 'crash', node: 'C' });
+    play(6);
+    player.apply({ type: 'repair' });
+    play(60);
+    expect(listInSight()).toEqual(['answered', 'wait']);
+    player.restart();
+    expect(listInSight()).toEqual(['wait']);
   });
 
   it('shows the sliders’ values of the moment on the stage', () => {

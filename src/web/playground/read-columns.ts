@@ -1,0 +1,28 @@
+/** Reads a playground's meters in all rows, and decides which of them have something to tell. */
+
+import type { Meter, Playground } from '#/course/playground/playground';
+import { readMeter } from '#/course/playground/read-meter';
+import type { Reading } from '#/engine/running/running-system';
+import type { Session } from '#/engine/running/session';
+
+export interface Column {
+  readonly meter: Meter;
+  /** One for each row. */
+  readonly readings: readonly Reading[];
+  /** The harmless text that all rows have had since the start. Null once any row has differed, and then for good. */
+  readonly unchangedText: string | null;
+}
+
+/** @param previous The columns last read from this session, if any. */
+export function readColumns(
+  { meters, system }: Playground,
+  { runs }: Session,
+  previous?: readonly Column[],
+): Column[] {
+  return meters.map((meter, index) => {
+    const readings = runs.map((run) => readMeter(meter, system, run));
+    const expected = previous ? previous[index]?.unchangedText : readings[0]?.text;
+    const isUnchanged = readings.every(({ text, tone }) => tone === 'plain' && text === expected);
+    return { meter, readings, unchangedText: isUnchanged ? (expected ?? null) : null };
+  });
+}
