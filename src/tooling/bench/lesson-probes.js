@@ -5,6 +5,8 @@
   /** Resolves in the first task after the next frame has been laid out and painted. */
   const afterPaint = () => nextFrame().then(() => new Promise((resolve) => setTimeout(resolve)));
 
+  const { clearRect } = CanvasRenderingContext2D.prototype;
+
   window.lessonProbes = {
     /** Returns frame intervals for `ms`, or until the Pause button has turned into something else. */
     async sampleFrames(ms, pauseButton) {
@@ -56,9 +58,7 @@
       let pendingMs = null;
       // On the window, to come before the drag's own listener.
       addEventListener(eventType, ({ timeStamp }) => (pendingMs ??= timeStamp), { capture: true });
-      const { prototype } = CanvasRenderingContext2D;
-      const { clearRect } = prototype;
-      prototype.clearRect = function (...box) {
+      CanvasRenderingContext2D.prototype.clearRect = function (...box) {
         clearRect.apply(this, box);
         if (pendingMs === null || !panel.contains(this.canvas)) return;
         const startMs = pendingMs;

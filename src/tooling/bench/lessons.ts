@@ -3,7 +3,7 @@
 // Run `npm run build` first.
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { type Browser, chromium, type Locator, type Page } from '@playwright/test';
+import { type Browser, type CDPSession, chromium, type Locator, type Page } from '@playwright/test';
 import { ascending, descending } from 'd3-array';
 import { readPuzzles } from '#/course/node/read-puzzles';
 import { listPlacedIds } from '#/course/puzzles/placed-puzzles';
@@ -35,7 +35,7 @@ const CPU_SLOWDOWN = 4;
 const LATE_FACTOR = 1.5;
 /** A drag crosses this share of the timeline, or a whole slider, in at most this many moves. */
 const DRAG = { share: 0.5, moves: 30 };
-const DRAG_SAMPLE_MS = 4_000;
+const DRAG_SAMPLE_MS = 2_000;
 const goals = {
   lateFraction: 0.05,
   medianRedrawFrames: 2,
@@ -106,11 +106,8 @@ async function withSubject<T>(
   }
 }
 
-const getSlider = (panel: Locator) => panel.locator('[data-part=controls]').getByRole('slider').first();
-
 /** Measures one page at rest, and then playing until the run or the sample ends. */
-async function sampleIdleAndPlaying(page: Page, panel: Locator) {
-  const devTools = await page.context().newCDPSession(page);
+async function sampleIdleAndPlaying(page: Page, devTools: CDPSession, panel: Locator) {
   await devTools.send('Performance.enable');
   const countLayouts = async () =>
     (await devTools.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'LayoutCount')
@@ -132,14 +129,8 @@ async function sampleIdleAndPlaying(page: Page, panel: Locator) {
   const faultFrames = (await node.count())
     ? await node.evaluate((button) => window.lessonProbes.crashNode(button))
     : null;
-  return {
-    idleMs,
-    playingMs,
-    layouts,
-    updates,
-    faultFrames,
-    hasSlider: (await getSlider(panel).count()) > 0,
-  };
+  await devTools.send('Emulation.setCPUThrottlingRate', { rate: 1 });
+  return { idleMs, playingMs, layouts, updates, faultFrames };
 }
 
 async function getBox(locator: Locator) {
@@ -158,8 +149,10 @@ interface DragPath {
   readonly eventType: 'input' | 'pointermove';
 }
 
-async function findSliderPath(panel: Locator): Promise<DragPath> {
-  const slider = getSlider(panel);
+/** Returns null if the puzzle has no slider. */
+async function findSliderPath(panel: Locator): Promise<DragPath | null> {
+  const slider = panel.locator('[data-part=controls]').getByRole('slider').first();
+  if ((await slider.count()) === 0) return null;
   await slider.scrollIntoViewIfNeeded();
   const { x, y, width, height } = await getBox(slider);
   const steps = await slider.evaluate(({ min, max, step }: HTMLInputElement) =>
@@ -214,7 +207,12 @@ async function findArrowPath(panel: Locator): Promise<DragPath | null> {
 }
 
 /** Drags back and forth with the real mouse, first at full speed and then slowed down. */
-async function measureDrag(page: Page, panel: Locator, { x, y, length, moves, eventType }: DragPath) {
+async function measureDrag(
+  page: Page,
+  devTools: CDPSession,
+  panel: Locator,
+  { x, y, length, moves, eventType }: DragPath,
+) {
   const moveTo = (step: number) => page.mouse.move(x + length * (1 - Math.abs(1 - ((step / moves) % 2))), y);
   const takeRedraws = () => page.evaluate(() => window.lessonProbes.takeRedraws());
   await moveTo(0);
@@ -224,15 +222,17 @@ async function measureDrag(page: Page, panel: Locator, { x, y, length, moves, ev
   while (step < DRAG.moves) await moveTo(++step).then(() => page.waitForTimeout(30));
   const { redrawsMs, tasksMs } = await takeRedraws();
 
-  const devTools = await page.context().newCDPSession(page);
   await devTools.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
   const startMs = performance.now();
   while (performance.now() < startMs + DRAG_SAMPLE_MS) await moveTo(++step);
   const slow = await takeRedraws();
+  const slowMs = performance.now() - startMs;
+  await devTools.send('Emulation.setCPUThrottlingRate', { rate: 1 });
+  await page.mouse.up();
   return {
     redrawMs: redrawsMs.length > 0 ? median(redrawsMs) : Number.POSITIVE_INFINITY,
     longestTaskMs: Math.max(0, ...tasksMs),
-    slowRedrawsPerSecond: (1000 * slow.redrawsMs.length) / (performance.now() - startMs),
+    slowRedrawsPerSecond: (1000 * slow.redrawsMs.length) / slowMs,
   };
 }
 
@@ -243,18 +243,28 @@ const DRAG_PATHS = {
   'an arrow': findArrowPath,
 };
 
-async function* measureDrags(
-  browser: Browser,
-  what: keyof typeof DRAG_PATHS,
-  subjects: readonly Subject[],
-  idleMs: number,
-): AsyncIterable<ReportRow> {
-  const drags: (Awaited<ReturnType<typeof measureDrag>> & { name: string })[] = [];
-  for (const subject of subjects)
-    await withSubject(browser, subject, async (page, panel) => {
-      const path = await DRAG_PATHS[what](panel);
-      if (path) drags.push({ name: subject.name, ...(await measureDrag(page, panel, path)) });
-    });
+type Drag = Awaited<ReturnType<typeof measureDrag>> & { readonly name: string; readonly what: string };
+
+/** Drags a puzzle's slider. All puzzles share the timeline, so only an opening also has that dragged. */
+async function measureDrags(
+  page: Page,
+  devTools: CDPSession,
+  panel: Locator,
+  { name, puzzleIndex }: Subject,
+): Promise<Drag[]> {
+  const drags: Drag[] = [];
+  for (const [what, findPath] of Object.entries(DRAG_PATHS).slice(0, puzzleIndex === 0 ? undefined : 1)) {
+    // It is unavailable if there is nothing to reset.
+    await panel.getByRole('button', { name: 'Reset' }).dispatchEvent('click');
+    await panel.evaluate((element) => element.querySelector<HTMLElement>('[aria-label=Pause]')?.click());
+    const path = await findPath(panel);
+    if (path) drags.push({ name, what, ...(await measureDrag(page, devTools, panel, path)) });
+  }
+  return drags;
+}
+
+function* reportDrags(what: string, allDrags: readonly Drag[], idleMs: number): Iterable<ReportRow> {
+  const drags = allDrags.filter((drag) => drag.what === what);
   if (drags.length === 0) return;
   function summarize(values: number[], worstFirst = descending): string {
     const worst = [...values.entries()]
@@ -294,17 +304,21 @@ export async function* run(): AsyncIterable<ReportRow> {
     const idleFramesMs: number[] = [];
     const slugs = process.env.FAULTLINE_BENCH_LESSONS?.split(',') ?? readdirSync(`${dist}learn`);
     const subjects = (await Promise.all(slugs.map((lesson) => listSubjects(server.url, lesson)))).flat();
-    const sliderSubjects: Subject[] = [];
+    const drags: Drag[] = [];
     const stages: { name: string; layouts: number; updates: number; faultFrames: number }[] = [];
     for (const subject of subjects) {
       const { name } = subject;
-      const { idleMs, playingMs, faultFrames, hasSlider, ...counts } = await withSubject(
+      const { idleMs, playingMs, faultFrames, ...counts } = await withSubject(
         browser,
         subject,
-        sampleIdleAndPlaying,
+        async (page, panel) => {
+          const devTools = await page.context().newCDPSession(page);
+          const sample = await sampleIdleAndPlaying(page, devTools, panel);
+          drags.push(...(await measureDrags(page, devTools, panel, subject)));
+          return sample;
+        },
       );
       if (faultFrames !== null) stages.push({ name, faultFrames, ...counts });
-      if (hasSlider) sliderSubjects.push(subject);
       idleFramesMs.push(...idleMs);
       const lateMs = LATE_FACTOR * median(idleMs);
       const getLateFraction = (intervalsMs: number[]) =>
@@ -331,12 +345,7 @@ export async function* run(): AsyncIterable<ReportRow> {
         isMet: stages.every(({ faultFrames }) => faultFrames === 1),
       },
     ];
-    const openings = subjects.filter(({ puzzleIndex }) => puzzleIndex === 0);
-    const idleMs = median(idleFramesMs);
-    yield* measureDrags(browser, 'a slider', sliderSubjects, idleMs);
-    yield* measureDrags(browser, 'the playhead', openings, idleMs);
-    yield* measureDrags(browser, 'a fault', openings, idleMs);
-    yield* measureDrags(browser, 'an arrow', openings, idleMs);
+    for (const what of Object.keys(DRAG_PATHS)) yield* reportDrags(what, drags, median(idleFramesMs));
   } finally {
     await browser.close();
     await server.close();
