@@ -32,8 +32,8 @@ export default definePlayground({
   goals: [
     {
       id: 'only-waiting',
-      text: 'Make “Wait longer” the only browser with a receipt and just one charge.',
-      hint: 'Raise the delay a little, so that a round trip takes between 200 and 500 ms.',
+      text: 'Make “Ask again” pay twice, while “Wait longer” gets its receipt.',
+      hint: 'Set “Delay” to 150 ms. A receipt then takes 300 ms, and only one browser waits that long.',
       conclusion: 'Waiting helps if a receipt is only slow. A retry cost $10 more.',
       needs: [
         { row: 'wait', tag: 'right' },
@@ -45,7 +45,7 @@ export default definePlayground({
     {
       id: 'two-silences',
       text: 'Make “Wait longer” show “no answer” twice: once with $10, once with $0.',
-      hint: 'Lose about half of the messages. Then wait, until both are among the four payments that you see.',
+      hint: 'Set “Messages lost” to 50 %. Wait until both cases are among the four payments that you see.',
       conclusion: 'Even after a long wait, “no answer” can mean paid or not paid.',
       needs: [{ row: 'wait', tag: 'two-silences' }],
       solution: [{ type: 'set', slider: 'loss', value: 50 }],
@@ -53,7 +53,7 @@ export default definePlayground({
     {
       id: 'twice-in-silence',
       text: 'Leave all three browsers with “no answer”, while one pays twice.',
-      hint: 'No message has to get lost. Raise the delay, until a round trip takes longer than 500 ms.',
+      hint: 'Set “Delay” to 270 ms. A receipt then takes longer than any browser waits.',
       conclusion: 'A retry can end in silence too. Without the retry, Nora paid only once.',
       needs: [
         { row: 'again', tag: 'silent-twice' },

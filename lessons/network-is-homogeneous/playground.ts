@@ -25,14 +25,14 @@ export default definePlayground({
   ],
   sliders: ['delay', 'pause'],
   meters: [
-    { type: 'wrong', label: 'falsely failed' },
+    { type: 'wrong', label: 'false alarms' },
     { type: 'gauge', gauge: 'officeTimeout', label: 'office timeout' },
   ],
   goals: [
     {
       id: 'quicker-but-longer',
-      text: 'Make the ferry’s adaptive timeout jump up, but not with a slow answer.',
-      hint: 'The deviation counts any distance from the average. Make the ferry’s link much faster.',
+      text: 'Make the ferry’s “Adaptive” timeout jump up, without a slow answer.',
+      hint: 'Set “Ferry’s delay” to 40 ms. The deviation counts any distance from the average.',
       conclusion: 'A quick answer is a deviation too, and can raise the timeout.',
       needs: [{ row: 'adaptive', tag: 'raised-by-quick-answer', node: 'ferry' }],
       solution: [{ type: 'set', slider: 'delay', value: 40 }],
@@ -40,15 +40,15 @@ export default definePlayground({
     {
       id: 'slower-than-fixed',
       text: 'Make the office notice a crash later with “Adaptive” than with “Fixed”.',
-      hint: 'Let Sam pause for 450 ms. After two or three orders, crash him.',
+      hint: 'Set “Sam’s pause” to 450 ms. After three orders from the office, crash Sam.',
       conclusion: 'Pauses raised the timeout, and only answers can lower it.',
       needs: [{ row: 'adaptive', tag: 'slow-to-notice', node: 'office' }],
       solution: [{ type: 'set', slider: 'pause', value: 450 }, 3, { type: 'crash', node: 'kitchen' }],
     },
     {
       id: 'keep-up',
-      text: 'Slow the ferry’s answers to 1 s, with none too late for “With margin”.',
-      hint: 'Raise the delay in steps, with a few orders after each. After a false alarm, go back to 200 ms first.',
+      text: 'Slow the ferry’s answers to 1 s, with no false alarm in “With margin”.',
+      hint: 'Set “Ferry’s delay” to 360 ms, and 3 orders later to 520 ms. After a false alarm, go back to 200 ms.',
       conclusion: 'It kept up, but the ferry needs over 1 s to notice a crash.',
       needs: [
         { row: 'margin', tag: 'kept-up', node: 'ferry' },

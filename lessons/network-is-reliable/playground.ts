@@ -33,7 +33,7 @@ export default definePlayground({
     {
       id: 'out-of-order',
       text: 'Make “Repeat + IDs” bake a newer order before an older one.',
-      hint: 'Lose about half of the orders. A new order can get through while an old one is still being repeated.',
+      hint: 'Set “Orders lost” to 60 %. A new order can then pass an old one that is still being repeated.',
       conclusion: '“Exactly once” doesn’t mean “in order”. IDs only stop duplicates.',
       needs: [{ row: 'ids', tag: 'overtaken' }],
       solution: [{ type: 'set', slider: 'loss', value: 60 }],
@@ -41,7 +41,7 @@ export default definePlayground({
     {
       id: 'full-memory',
       text: 'Make “Repeat + IDs” reject an order that “Send once” bakes.',
-      hint: 'The app remembers at most 4 orders that have no “OK”. Let every order through, and lose every “OK”.',
+      hint: 'Lose 100 % of the “OK”s, and no orders. The app remembers only 4 orders without an “OK”.',
       conclusion: 'Repeating needs memory, and only an “OK” frees it.',
       needs: [
         { row: 'ids', tag: 'error' },
@@ -52,7 +52,7 @@ export default definePlayground({
     {
       id: 'lost-and-doubled',
       text: 'Make “Send once” lose an order that “Repeat” bakes twice or more.',
-      hint: 'The first try must get lost, and then an “OK”. Set both sliders to about 40 %.',
+      hint: 'Lose 40 % of the orders and 40 % of the “OK”s. The first try must get lost, and then an “OK”.',
       conclusion: 'With repeats and IDs, Sam baked one pizza. The price: at least three tries.',
       needs: [
         { row: 'ids', tag: 'right' },

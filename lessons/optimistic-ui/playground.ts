@@ -9,13 +9,13 @@ export default definePlayground({
     {
       id: 'guess',
       label: 'Guess',
-      rule: 'After 1 s without an answer, your phone says “not sent”, and stops listening.',
+      rule: 'After 1 s of silence, your phone says “not sent”, and stops listening.',
       params: {},
     },
     {
       id: 'retry',
       label: 'Keep trying',
-      rule: 'Your phone retries with its key. While comments are closed, every try is refused.',
+      rule: 'Your phone retries with a key. While closed, the server refuses every try.',
       params: retriesWithKey,
     },
     {
@@ -27,13 +27,13 @@ export default definePlayground({
   ],
   sliders: ['loss', 'closed'],
   meters: [
-    { type: 'gauge', gauge: 'mislabelled', label: 'mislabelled' },
+    { type: 'gauge', gauge: 'mislabelled', label: 'false labels' },
     { type: 'gauge', gauge: 'overdue', label: 'still retrying' },
   ],
   goals: [
     {
       id: 'lucky-guess',
-      text: 'Make “Guess” say “not sent”, and be right.',
+      text: 'Make “Guess” say “not sent” about a comment that really wasn’t posted.',
       hint: 'Cut the link, so that no comment arrives.',
       conclusion: 'That was luck. A test that only cuts the link can easily miss this bug.',
       needs: [{ row: 'guess', tag: 'silent-never' }],
@@ -41,8 +41,8 @@ export default definePlayground({
     },
     {
       id: 'no-then-yes',
-      text: 'Make the server refuse a comment, and then post it, while the label says “refused”.',
-      hint: 'Raise the delay to 750 ms, so that every comment is sent twice. Close the comments for a few seconds, and open them again.',
+      text: 'Make “Keep trying” show “refused” for a comment that a retry posts.',
+      hint: 'Set “Delay” to 750 ms, so that each comment is sent twice. Close the comments for 5 s, then reopen.',
       conclusion: 'The server must remember a “no” too, or a retry can turn it into a “yes”.',
       needs: [{ row: 'retry', tag: 'done-after-refusal' }],
       solution: [
@@ -54,8 +54,8 @@ export default definePlayground({
     },
     {
       id: 'three-labels',
-      text: 'Give one comment three labels: “not sent”, “refused” and “sent”.',
-      hint: 'Lose all answers for a few seconds. Close the comments, and then let the answers through again.',
+      text: 'Make the three apps label one comment “not sent”, “refused” and “sent”.',
+      hint: 'Set “Answers lost” to 100 %. After 3 s, close the comments, and set “Answers lost” back to 0 %.',
       conclusion: 'Only “Same answer” told the truth. Its price: “sending” for more than 1 s.',
       needs: [
         { row: 'same-answer', tag: 'right' },

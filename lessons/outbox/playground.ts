@@ -38,8 +38,8 @@ export default definePlayground({
   goals: [
     {
       id: 'worse-than-once',
-      text: 'Make “Outbox” do worse than “No retry”. Lose no message, and crash nothing.',
-      hint: 'The shop repeats “ship” after 500 ms. Raise the delay, until the round trip to the warehouse takes longer.',
+      text: 'Make “Outbox” send an extra lamp, with no lost message and no crash.',
+      hint: 'Set “Delay” to 360 ms. The shop then repeats “ship” before the “confirm” is back.',
       conclusion: 'A slow link is enough: the shop can’t tell a late “confirm” from a lost one.',
       needs: [
         { row: 'outbox', tag: 'impatient' },
@@ -49,7 +49,7 @@ export default definePlayground({
     },
     {
       id: 'three-in-one-crash',
-      text: '“Retry” replaces lost messages without an outbox. Make it lose three orders in one crash.',
+      text: 'Make “Retry” lose three orders in one crash.',
       hint: 'Cut the link to the warehouse. When four orders are in memory, crash the shop.',
       conclusion: 'Without an outbox, retries pile up in memory, and one crash erases them all.',
       needs: [{ row: 'retry', tag: 'mass-loss' }],
@@ -57,8 +57,8 @@ export default definePlayground({
     },
     {
       id: 'only-with-ids',
-      text: 'Make three shops get the same order wrong, while “Outbox + IDs” sends exactly one lamp.',
-      hint: 'Raise the delay, so that retries send extra lamps. Then cut the link for a few seconds, and heal it.',
+      text: 'Make one order go wrong in three shops, but right in “Outbox + IDs”.',
+      hint: 'Set “Delay” to 360 ms. Then cut the link to the warehouse for about 3 s, and heal it.',
       conclusion: 'With an outbox and IDs, the fault made this lamp late, but not lost or doubled.',
       needs: [
         { row: 'ids', tag: 'late' },

@@ -10,7 +10,7 @@ const ONE_COPY = {
 const YOURS = {
   id: 'yours',
   label: 'Your W {w}, R {r}',
-  rule: 'A write waits for W copies, and a read for R. The copy in its own city counts.',
+  rule: 'A write waits for W copies, and a read for R. Its own city’s copy counts.',
   params: {},
   ownSliders: ['w', 'r'],
 };
@@ -56,8 +56,8 @@ export default definePlayground({
   goals: [
     {
       id: 'too-far',
-      text: 'Lose no message, and still make Leo’s write time out under “W 2, R 2”.',
-      hint: 'To a city that waits, a slow link looks like a cut one. Make the round trip longer than the timeout.',
+      text: 'Make Leo’s write time out in “W 2, R 2”, with no cut, crash or loss.',
+      hint: 'Set “Delay to Singapore” to 420 ms. A round trip then takes longer than the timeout.',
       conclusion: 'A city that waits for a reply can’t tell a slow link from a cut one.',
       needs: [{ row: 'two', node: 'leo', tag: 'late' }],
       solution: [{ type: 'set', slider: 'delay', value: 420 }],
@@ -65,14 +65,14 @@ export default definePlayground({
     {
       id: 'stale-despite-overlap',
       text: 'Get a stale read in your own row, while its R + W is more than 3.',
-      hint: 'The rule protects only prices that Leo heard “saved” for. Keep W 3 and R 1, and cut Singapore–New York.',
+      hint: 'Cut the link Singapore–New York, and keep W 3 and R 1. R + W protects only confirmed prices.',
       conclusion: 'One reader can see an unconfirmed price, and a later reader can miss it.',
       needs: [{ row: 'yours', tag: 'stale despite overlap' }],
       solution: [{ type: 'cut', link: 'york-singapore' }],
     },
     {
       id: 'fresh-from-afar',
-      text: 'Under “W 2, R 2”, show Ann a confirmed price that New York doesn’t have.',
+      text: 'In “W 2, R 2”, show Ann a confirmed price that New York doesn’t have.',
       hint: 'Cut the link between Singapore and New York. Ann’s read still reaches Dublin.',
       conclusion: 'Any two pairs of cities share one. Ann’s wait bought the fresh price.',
       needs: [{ row: 'two', node: 'ann', tag: 'fresh from afar' }],

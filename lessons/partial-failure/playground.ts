@@ -19,7 +19,7 @@ export default definePlayground({
     {
       id: 'both',
       label: 'Two limits',
-      rule: 'After 2 misses in a row, a server gets no orders. After 10, it is called dead.',
+      rule: 'After 2 misses in a row, a server gets no orders. After 10, it is “dead”.',
       params: { limit: LONG_LIMIT, readinessLimit: SHORT_LIMIT },
     },
   ],
@@ -33,14 +33,14 @@ export default definePlayground({
     {
       id: 'dead-server-works',
       text: 'Make a server take an order while “Hasty” calls it dead.',
-      hint: 'Let B pause for 3 s. An order that arrives during a pause waits there.',
+      hint: 'Set “B’s pauses” to 3 s. An order that arrives during a pause waits there.',
       conclusion: '“Dead” is only the monitor’s note. It doesn’t stop the server from working.',
       needs: [{ row: 'short', tag: 'taken-while-dead' }],
       solution: [{ type: 'set', slider: 'pause', value: 3000 }],
     },
     {
       id: 'trusted-too-soon',
-      text: 'Make “Two limits” stop a server’s orders, and then trust it too soon, so that an order gets stuck.',
+      text: 'Make “Two limits” trust a server again too soon, so an order gets stuck.',
       hint: 'Cut B’s link until its orders stop. Heal it, and cut it again as soon as B is “alive”.',
       conclusion: 'One answer erases all misses, but it doesn’t prove that the trouble is over.',
       needs: [{ row: 'both', tag: 'flap' }],
@@ -54,8 +54,8 @@ export default definePlayground({
     },
     {
       id: 'no-server-left',
-      text: 'Make “Two limits” reject an order that “Patient” delivers, but call no server dead.',
-      hint: 'Raise the delay until both servers’ answers miss the timeout. Orders still arrive.',
+      text: 'With delay alone, make “Two limits” reject an order that “Patient” delivers.',
+      hint: 'Set “Delay” to 280 ms. Both servers’ answers then miss the timeout, but orders still arrive.',
       conclusion: 'No server is called dead yet, but stopping orders early can skip even the last one.',
       needs: [
         { row: 'both', tag: 'rejected-without-verdict' },

@@ -19,7 +19,7 @@ export default definePlayground({
     {
       id: 'jitter',
       label: 'Jitter',
-      rule: 'After a failed call, a phone waits for a random part of 2 s, then of 4 s, and so on, up to the cap.',
+      rule: 'A phone waits a random part of 2 s, then of 4 s, and so on, up to the cap.',
       params: { backoff: 'full jitter', backoffBaseUs: 2 * second },
     },
   ],
@@ -32,7 +32,7 @@ export default definePlayground({
   goals: [
     {
       id: 'flood-without-a-crash',
-      text: 'Flood the service of “Fixed” with calls, without crashing or restarting it.',
+      text: 'Make the “Fixed” phones flood the service, without a crash or a restart.',
       hint: 'Cut the link for about 2 s, and then heal it.',
       conclusion: 'A network fault is enough. Phones that lose their link together return as a crowd.',
       needs: [{ row: 'fixed', tag: 'no crash' }],
@@ -40,8 +40,8 @@ export default definePlayground({
     },
     {
       id: 'cap-the-jitter',
-      text: 'Lower the cap to under 2 s, and make the retries of “Jitter” flood the service too.',
-      hint: 'Set the cap to 500 ms, and press “Drop all phones”.',
+      text: 'Make the retries of “Jitter” flood the service, with a cap under 2 s.',
+      hint: 'Set “Cap on waits” to 500 ms, and press “Drop all phones”.',
       conclusion: 'The cap also limits the jitter, so a low cap keeps the crowd together.',
       needs: [{ row: 'jitter', tag: 'low cap' }],
       solution: [
@@ -51,8 +51,8 @@ export default definePlayground({
     },
     {
       id: 'return-without-a-flood',
-      text: 'Find an outage that floods “Fixed”, but after which all “Jitter” phones return without one rejected call.',
-      hint: 'A longer outage is gentler. Crash the service, and restart it after about 5 s.',
+      text: 'Make all phones reconnect, so that they flood “Fixed”, but never “Jitter”.',
+      hint: 'Crash the service, and restart it after about 5 s. A longer outage is gentler.',
       conclusion: 'Random waits spread the crowd. The price: a phone may wait as long as the cap.',
       needs: [
         { row: 'jitter', tag: 'calm return' },

@@ -13,10 +13,15 @@ export default definePlayground({
     {
       id: 'undo',
       label: 'Undo only',
-      rule: 'It compensates, with no log or tombstones.',
+      rule: 'The site undoes a failed trip, but has no log and no tombstones.',
       params: { remembersCompensations: false, keepsLog: false },
     },
-    { id: 'saga', label: 'Saga', rule: 'It compensates, with a log and tombstones.', params: {} },
+    {
+      id: 'saga',
+      label: 'Saga',
+      rule: 'The site undoes a failed trip, with a log and tombstones.',
+      params: {},
+    },
   ],
   sliders: ['loss', 'delay'],
   meters: [
@@ -26,16 +31,16 @@ export default definePlayground({
   goals: [
     {
       id: 'undo-a-good-trip',
-      text: 'Make “Saga” cancel a trip that both companies have booked. Don’t crash the site.',
-      hint: 'Raise the delay until the hotel’s “booked” comes after the site’s timeout.',
+      text: 'Make “Saga” cancel a fully booked trip, without crashing the site.',
+      hint: 'Set “Delay to hotel” to 600 ms. The hotel’s answer then comes after the site’s timeout.',
       conclusion: 'The site can’t tell a missing answer from a failure, so it undoes good trips too.',
       needs: [{ row: 'saga', tag: 'needless' }],
       solution: [{ type: 'set', slider: 'delay', value: 600 }],
     },
     {
       id: 'faster-is-worse',
-      text: 'Make “Undo only” leave a room booked, just by changing the delay at the right moment.',
-      hint: 'Set the longest delay, and wait for a “book” to the hotel. Then make the link fast again, in one quick move.',
+      text: 'Make “Undo only” leave a room booked, just by changing the delay.',
+      hint: 'Set “Delay to hotel” to 1.6 s. When a “book” has just left for the hotel, drag quickly to 200 ms.',
       conclusion: 'The link got faster, so “cancel” overtook “book”. Even a repair can cause the race.',
       needs: [{ row: 'undo', tag: 'overtaken' }],
       solution: [
@@ -46,8 +51,8 @@ export default definePlayground({
     },
     {
       id: 'interrupt-the-cleanup',
-      text: 'Interrupt a cleanup, so that “Undo only” never frees a seat, but “Saga” does.',
-      hint: 'Crash the hotel, and wait until some seats are being undone. Then crash the site, and restart both.',
+      text: 'Interrupt the cleanup of a failed trip, so that only “Saga” frees its seat.',
+      hint: 'Crash the hotel. When some seats are being undone, crash the site. Then press “Repair all”.',
       conclusion: 'With its log, the saga finished the cleanup. The price: the seat was held until then.',
       needs: [
         { row: 'saga', tag: 'resumed' },

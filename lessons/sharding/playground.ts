@@ -31,10 +31,22 @@ export default definePlayground({
   ],
   goals: [
     {
+      id: 'even-but-fragile',
+      text: 'Make a quiet video’s page fail in “By user”, but in no other row.',
+      hint: 'Crash Shard A, and wait for the page of a quiet video on another shard.',
+      conclusion: 'When every page needs every shard, one silent shard is enough.',
+      needs: [
+        { row: 'user', tag: 'quiet-page-failed' },
+        { row: 'video', tag: 'right', isSameRequest: true },
+        { row: 'split', tag: 'right', isSameRequest: true },
+      ],
+      solution: [{ type: 'crash', node: 'shard0' }],
+    },
+    {
       id: 'split-spreads-harm',
-      text: 'Make the split hurt a quiet video that is safe without it.',
-      hint: 'Raise both sliders, until half of ★ is too much for Shard C.',
-      conclusion: 'Splitting removes no load. It gives the hot key new neighbours.',
+      text: 'In “Split ★”, make Shard C reject a comment on a quiet video.',
+      hint: 'Set “Comments” to 140/s, and “Share on ★” to 70 %. Half of ★ is then too much for Shard C.',
+      conclusion: '“By video” saved it. A split removes no load, and gives the hot key new neighbours.',
       needs: [
         { row: 'split', tag: 'new-neighbour' },
         { row: 'video', tag: 'right', isSameRequest: true },
@@ -45,21 +57,9 @@ export default definePlayground({
       ],
     },
     {
-      id: 'even-but-fragile',
-      text: 'Make “By user” fail a quiet video’s page that both other sites show.',
-      hint: 'Crash any shard, and wait for the page of a quiet video on another shard.',
-      conclusion: 'When every page needs every shard, one silent shard is enough.',
-      needs: [
-        { row: 'user', tag: 'quiet-page-failed' },
-        { row: 'video', tag: 'right', isSameRequest: true },
-        { row: 'split', tag: 'right', isSameRequest: true },
-      ],
-      solution: [{ type: 'crash', node: 'shard0' }],
-    },
-    {
       id: 'split-saves-neighbour',
-      text: 'Now make the split save a quiet video’s comment that “By video” rejects.',
-      hint: 'Give ★ more than Shard B can write, but not too much for two shards.',
+      text: 'Make “Split ★” save a quiet video’s comment that “By video” rejects.',
+      hint: 'Set “Share on ★” to 60 %. That is too much for Shard B alone, but not for two shards.',
       conclusion: 'The split made room. In return, ★’s page needs two shards.',
       needs: [
         { row: 'split', tag: 'right' },

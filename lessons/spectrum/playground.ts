@@ -19,7 +19,7 @@ export default definePlayground({
     {
       id: 'sequential',
       label: 'Sequential',
-      rule: 'Bob’s server puts all messages in order, and passes them on. Cem reads his own copy.',
+      rule: 'Bob’s server orders and forwards all messages. Cem reads his own copy.',
       params: { order: 'first is sequencer' },
     },
     {
@@ -38,8 +38,8 @@ export default definePlayground({
   goals: [
     {
       id: 'stronger-but-later',
-      text: 'Make Cem miss a saved message in the “Sequential” chat, while even “Eventual” shows it.',
-      hint: 'In “Sequential”, Ann’s messages reach Cem through Bob’s server. Raise the Bob–Cem delay.',
+      text: 'Make Cem miss a saved message in “Sequential”, but not in “Eventual”.',
+      hint: 'Set “Bob–Cem delay” to 120 ms. In “Sequential”, Ann’s messages reach Cem through Bob’s server.',
       conclusion: 'One order doesn’t mean up to date. Only “Linearizable” promises that.',
       needs: [
         { row: 'sequential', tag: 'stale' },
@@ -49,8 +49,8 @@ export default definePlayground({
     },
     {
       id: 'missing-but-not-stale',
-      text: 'Make Cem miss a message in “Linearizable”, while “Eventual” shows it.',
-      hint: 'Keep Ann’s message away from the only copy: cut her link to Bob.',
+      text: 'Make Cem miss a message in “Linearizable”, but not in “Eventual”.',
+      hint: 'Cut the link between Ann and Bob. That keeps Ann’s message away from the only copy.',
       conclusion: 'That is no stale read: the writer hadn’t yet been told that the message was saved.',
       needs: [
         { row: 'linearizable', tag: 'unsaved' },
@@ -60,8 +60,8 @@ export default definePlayground({
     },
     {
       id: 'collect-all-three',
-      text: 'Collect all three anomalies in “Eventual”. Then compare how many the other chats have shown.',
-      hint: 'Lose about 40 % of the messages, and watch the counts of anomalies.',
+      text: 'Make the “Eventual” chat show all three anomalies.',
+      hint: 'Set “Messages lost” to 40 %, and compare the rows’ counts of anomalies.',
       conclusion: 'Each stronger model forbids one more anomaly. The strongest two make users wait.',
       needs: [{ row: 'eventual', tag: 'all three' }],
       solution: [{ type: 'set', slider: 'loss', value: 40 }],

@@ -25,7 +25,7 @@ export default definePlayground({
     {
       id: 'key',
       label: 'Key + retry',
-      rule: 'Each charge has a key. If the retry fails too, the shop keeps asking in the background.',
+      rule: 'A charge has a key. If its retry fails, more follow in the background.',
       params: { timeouts: true, deduplicates: true },
     },
   ],
@@ -38,9 +38,9 @@ export default definePlayground({
   goals: [
     {
       id: 'timeout-does-worse',
-      text: 'Make “Timeout” lose a paid order that “Original” ships. Lose no message.',
-      hint: 'Make Payments take longer than the timeout of 1 s.',
-      conclusion: 'A timeout that is too short adds a problem. Measure the call before you choose it.',
+      text: 'Make “Timeout” lose a paid order, with no lost message and no crash.',
+      hint: 'Set “Payments takes” to 1100 ms, which is longer than the timeout.',
+      conclusion: '“Original” shipped this order. Measure a call before you choose its timeout.',
       needs: [
         { row: 'timeout', tag: 'impatient' },
         { row: 'original', tag: 'right', isSameRequest: true },
@@ -60,8 +60,8 @@ export default definePlayground({
     },
     {
       id: 'only-with-a-key',
-      text: 'Harm one order in two ways: “Timeout” loses it, and “Retry” charges it twice.',
-      hint: 'Lose 30 % of the messages on the link to Payments, and wait until a receipt gets lost.',
+      text: 'Make “Timeout” lose an order that “Retry” charges twice.',
+      hint: 'Set “Loss (Payments)” to 30 %, and wait until a receipt gets lost.',
       conclusion: 'With a key, the same retry was safe. It cost this customer time, but no money.',
       needs: [
         { row: 'key', tag: 'repeated' },

@@ -8,19 +8,19 @@ export default definePlayground({
     {
       id: 'timeout',
       label: 'Timeout',
-      rule: 'A user leaves after 1 s. Requests carry no deadline, so the database skips none.',
+      rule: 'A user leaves after 1 s, but the database doesn’t know, and skips nothing.',
       params: { propagatesDeadline: false, minRemainingUs: 0 },
     },
     {
       id: 'deadline',
       label: 'Deadline',
-      rule: 'The database counts down a request’s 1 s from its arrival, and skips it if no time is left.',
+      rule: 'The database skips a request that has spent its whole 1 s in the queue.',
       params: { propagatesDeadline: true, minRemainingUs: 0 },
     },
     {
       id: 'margin',
       label: 'Margin',
-      rule: 'The database counts down a request’s 1 s from its arrival, and skips it with 500 ms or less left.',
+      rule: 'The database skips a request if queueing has left it 500 ms or less.',
       params: { propagatesDeadline: true, minRemainingUs: MARGIN_US },
     },
   ],
@@ -32,10 +32,21 @@ export default definePlayground({
   ],
   goals: [
     {
+      id: 'forget-the-travel',
+      text: 'Make “Margin” answer too late, with less than 500 ms of work per request.',
+      hint: 'Set “Work per request” to 300 ms, so that requests queue. Then set “Delay each way” to 210 ms.',
+      conclusion: 'The database can’t see the time on the network. The margin must cover that too.',
+      needs: [{ row: 'margin', tag: 'travel' }],
+      solution: [
+        { type: 'set', slider: 'work', value: 300 },
+        { type: 'set', slider: 'delay', value: 210 },
+      ],
+    },
+    {
       id: 'keep-up-and-stay-late',
-      text: 'Overload the database until “Timeout” serves no user. Then let it just keep up, at 200 ms. Does it recover?',
-      hint: 'Set the work to 400 ms until the queue is full. Then set it to 200 ms, and wait.',
-      conclusion: 'No. Without spare time, its queue never shrinks. “Margin” skips the old requests.',
+      text: 'Overload “Timeout”, so that it serves no user even back at 200 ms of work.',
+      hint: 'Set “Work per request” to 400 ms until the queue is full. Then set it to 200 ms, and wait.',
+      conclusion: 'Without spare time, the queue never shrinks. “Margin” skips the old requests.',
       needs: [
         { row: 'timeout', tag: 'backlog' },
         { row: 'margin', tag: 'right', isSameRequest: true },
@@ -48,20 +59,9 @@ export default definePlayground({
       ],
     },
     {
-      id: 'forget-the-travel',
-      text: 'Keep the work below the margin of 500 ms, but make an answer of “Margin” come too late anyway.',
-      hint: 'Set the work to 300 ms, so that requests queue. Then raise the delay to 210 ms.',
-      conclusion: 'The database can’t see the time on the network. The margin must cover that too.',
-      needs: [{ row: 'margin', tag: 'travel' }],
-      solution: [
-        { type: 'set', slider: 'work', value: 300 },
-        { type: 'set', slider: 'delay', value: 210 },
-      ],
-    },
-    {
       id: 'skip-too-early',
-      text: 'Make “Margin” skip a request that had enough time, but still serve users while “Deadline” is too late.',
-      hint: 'Overload the database only a little: set the work to 250 ms, and wait.',
+      text: 'Make “Margin” skip a request that had time, while “Deadline” is too late.',
+      hint: 'Set “Work per request” to 250 ms, and wait. That overloads the database only a little.',
       conclusion: 'The margin serves users. Its price: it also skips some requests that had enough time.',
       needs: [
         { row: 'margin', tag: 'had time' },

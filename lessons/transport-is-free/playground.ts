@@ -19,7 +19,7 @@ export default definePlayground({
     {
       id: 'push',
       label: 'Push + 304',
-      rule: 'The tracker also pushes each report. The phone still polls, and can get a 304.',
+      rule: 'The tracker also pushes each report. Polls go on, and can get a 304.',
       params: { hasConditionalPolls: true, delivery: 'both' },
     },
   ],
@@ -30,9 +30,17 @@ export default definePlayground({
   ],
   goals: [
     {
+      id: 'same-page-three-times',
+      text: 'Make “Poll + 304” deliver the same page to Nora three times.',
+      hint: 'Set “Nora’s delay” to 1600 ms. Her phone then polls again before the answer is back.',
+      conclusion: 'Polls keep fetching a page until the phone has it.',
+      needs: [{ row: 'conditional', tag: 'repeated' }],
+      solution: [{ type: 'set', slider: 'delay', value: 1600 }],
+    },
+    {
       id: 'nothing-to-save',
       text: 'Make “Poll + 304” send only whole pages, and no 304, for 12 s.',
-      hint: 'Let the courier report more often than the phone polls.',
+      hint: 'Set “Report every” to 2 s, and “Poll every” to 3 s. Reports then come more often than polls.',
       conclusion: '304 saves nothing if every poll needs a newer page.',
       needs: [{ row: 'conditional', tag: 'only-pages' }],
       solution: [
@@ -41,17 +49,9 @@ export default definePlayground({
       ],
     },
     {
-      id: 'same-page-three-times',
-      text: 'Make “Poll + 304” deliver the same page to Nora three times.',
-      hint: 'Raise Nora’s delay, so that her phone polls again before its answer is back.',
-      conclusion: 'Polls keep fetching a page until the phone has it.',
-      needs: [{ row: 'conditional', tag: 'repeated' }],
-      solution: [{ type: 'set', slider: 'delay', value: 1600 }],
-    },
-    {
       id: 'ignored-page',
-      text: 'Make an old page reach “Push + 304” after a newer one.',
-      hint: 'Delay a page, so that the next push overtakes it. That happens sooner if reports are frequent.',
+      text: 'In “Push + 304”, make an old page reach Nora after a newer one.',
+      hint: 'Press “Delay the next page by 8 s”, and wait for the next push to overtake that page.',
       conclusion: 'The phone ignored the older page, but the shop paid for it.',
       needs: [{ row: 'push', tag: 'ignored' }],
       solution: [{ type: 'act', action: 'hold' }],

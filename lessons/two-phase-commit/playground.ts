@@ -10,14 +10,19 @@ export default definePlayground({
     {
       id: 'give-up',
       label: 'Give up',
-      rule: 'A yes voter asks the site, but aborts after 2 s.',
+      rule: 'After voting yes, a company asks the site, but aborts after 2 s.',
       params: { givesUp: true },
     },
-    { id: 'wait', label: 'Wait', rule: 'A yes voter keeps its lock, and asks the site.', params: {} },
+    {
+      id: 'wait',
+      label: 'Wait',
+      rule: 'After voting yes, a company keeps its lock, and asks the site.',
+      params: {},
+    },
     {
       id: 'peers',
       label: 'Ask both',
-      rule: 'Like “Wait”, but it also asks the other voter.',
+      rule: 'Like “Wait”, but a company also asks the other company.',
       params: { asksPeer: true },
     },
   ],
@@ -30,15 +35,15 @@ export default definePlayground({
     {
       id: 'too-far-apart',
       text: 'Make a company vote no, with no crash and no lost message.',
-      hint: 'Raise the delay by one step, so that a lock lasts until the next trip begins.',
+      hint: 'Set “Delay” to 420 ms. A lock then lasts until the next trip begins.',
       conclusion: 'A lock lasts a round trip or more, so distance limits how often trips can take it.',
       needs: [{ row: 'wait', tag: 'contended' }],
       solution: [{ type: 'set', slider: 'delay', value: 420 }],
     },
     {
       id: 'hotel-blocks-ben',
-      text: 'Stop Ben from buying a seat, with one crash. Keep the site and the airline running.',
-      hint: 'Crash the hotel. Each trip that locks the airline now waits for a vote that never comes.',
+      text: 'Make a crash of the hotel stop Ben from buying a seat at the airline.',
+      hint: 'Crash the hotel. Each trip that locks the airline then waits for a vote that never comes.',
       conclusion: 'While one vote is missing, the other voter keeps its lock. Ben never used the hotel.',
       needs: [{ row: 'wait', tag: 'hotel down' }],
       solution: [{ type: 'crash', node: 'hotel' }],
@@ -46,7 +51,7 @@ export default definePlayground({
     {
       id: 'whole-but-late',
       text: 'Make “Give up” break a trip that “Wait” still books in full.',
-      hint: 'Pause while “commit” travels to the airline, and cut that link. Resume, and heal the link when “Give up” has broken the trip.',
+      hint: 'Cut the link site–airline while “commit” is on it (pausing helps). Heal it once a trip is broken.',
       conclusion: 'Waiting kept the trip whole. The price: its lock kept Ben from buying a seat.',
       needs: [
         { row: 'wait', tag: 'late seat' },

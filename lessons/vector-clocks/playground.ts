@@ -19,7 +19,7 @@ export default definePlayground({
     {
       id: 'vectors',
       label: 'Vectors',
-      rule: 'A phone drops a plan only for a version that dominates it. The chooser’s counter is blue.',
+      rule: 'A phone drops a plan only for a version that dominates it.',
       params: { merge: 'siblings' },
     },
   ],
@@ -32,14 +32,14 @@ export default definePlayground({
     {
       id: 'older-plan-wins',
       text: 'Make “One number” erase a plan, and keep an older one.',
-      hint: 'Bob’s turn comes after Cem’s, but Cem wins a tie. Raise the delay, so that Bob doesn’t see Cem’s plan in time.',
+      hint: 'Set “Delay” to 220 ms. Bob then chooses before he sees Cem’s plan, and Cem wins a tie.',
       conclusion: 'One number can’t even promise that the latest choice wins.',
       needs: [{ row: 'number', tag: 'older-wins' }],
       solution: [{ type: 'set', slider: 'delay', value: 220 }],
     },
     {
       id: 'three-siblings',
-      text: 'With “Vectors”, how many plans can pile up on a phone? Get three.',
+      text: 'In “Vectors”, make one phone keep three plans at once.',
       hint: 'Cut all three links until everybody has chosen. Then press “Repair all”.',
       conclusion: 'Three is the most: at most one plan per writer survives.',
       needs: [{ row: 'vectors', tag: 'three-plans' }],
@@ -53,8 +53,8 @@ export default definePlayground({
     },
     {
       id: 'conflict-after-conflict',
-      text: 'With “Vectors”, make a choice end one conflict, and start the next.',
-      hint: 'The choice that ends a conflict is an update too. Make updates slower than the turns.',
+      text: 'In “Vectors”, make a choice end one conflict, and start the next.',
+      hint: 'Set “Delay” to 220 ms, and wait. The choice that ends a conflict is an update too.',
       conclusion: 'No plan is erased unseen, but conflicts can keep coming back.',
       needs: [{ row: 'vectors', tag: 'new-conflict' }],
       solution: [{ type: 'set', slider: 'delay', value: 220 }],
