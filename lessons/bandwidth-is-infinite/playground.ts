@@ -25,22 +25,14 @@ export default definePlayground({
   ],
   sliders: ['size', 'bandwidth'],
   meters: [
-    { type: 'gauge', gauge: 'age', label: 'behind' },
+    { type: 'gauge', gauge: 'age', label: 'picture age' },
     { type: 'gauge', gauge: 'dropped', label: 'dropped' },
   ],
   goals: [
     {
-      id: 'small-and-late',
-      text: 'Make a picture of 75 kB or less wait so long that it is too old for Sam.',
-      hint: 'Send pictures of 300 kB, until 5 are in the buffer. Then make them small.',
-      conclusion: 'Even a small picture waits for all the data ahead of it.',
-      needs: [{ row: 'long', tag: 'small' }],
-      solution: [{ type: 'set', slider: 'size', value: 300 }, 8, { type: 'set', slider: 'size', value: 50 }],
-    },
-    {
       id: 'slow-to-send',
-      text: 'Make even “Newest only” fall 10 s behind, on a link that loses nothing.',
-      hint: 'Make each picture take 6 s to send: for example, 150 kB at 25 kB/s.',
+      text: 'Make Sam’s picture 10 s old in “Newest only”, on a link that loses nothing.',
+      hint: 'Set “Bandwidth” to 25 kB/s and “Picture size” to 150 kB. Each picture then takes 6 s to send.',
       conclusion: 'Even the newest picture gets old if it takes long to send.',
       needs: [{ row: 'newest', tag: 'slow-to-send' }],
       solution: [
@@ -49,9 +41,17 @@ export default definePlayground({
       ],
     },
     {
+      id: 'small-and-late',
+      text: 'In “Long buffer”, make a picture of 75 kB or less wait until it is 10 s old.',
+      hint: 'Set “Picture size” to 300 kB. When 5 pictures are in the buffer, set it to 50 kB.',
+      conclusion: 'Even a small picture waits for all the data ahead of it.',
+      needs: [{ row: 'long', tag: 'small' }],
+      solution: [{ type: 'set', slider: 'size', value: 300 }, 8, { type: 'set', slider: 'size', value: 50 }],
+    },
+    {
       id: 'short-is-not-enough',
-      text: 'Make “Short buffer” fall 10 s behind, but not “Newest only”.',
-      hint: 'Make each picture take 4 s to send: for example, 100 kB at 25 kB/s.',
+      text: 'Make Sam’s picture 10 s old in “Short buffer”, but not in “Newest only”.',
+      hint: 'Set “Bandwidth” to 25 kB/s, with pictures of 100 kB. Each picture then takes 4 s to send.',
       conclusion: 'Both lose pictures, but it is better to lose the older ones.',
       needs: [
         { row: 'newest', tag: 'skipped' },

@@ -13,13 +13,13 @@ export default definePlayground({
     {
       id: 'bulkhead',
       label: 'Bulkhead',
-      rule: 'Orders and reviews have 3 workers each. A worker waits for Reviews without a timeout.',
+      rule: 'Orders and reviews have 3 workers each. There is no timeout.',
       params: { layout: 'split', lookupTimeoutUs: 0 },
     },
     {
       id: 'both',
       label: 'Both',
-      rule: 'Orders and reviews have 3 workers each. A worker waits up to 3.6 s for Reviews.',
+      rule: 'Orders and reviews have 3 workers each. A call to Reviews waits up to 3.6 s.',
       params: { layout: 'split', lookupTimeoutUs: TIMEOUT_US },
     },
   ],
@@ -31,8 +31,8 @@ export default definePlayground({
   goals: [
     {
       id: 'leak-the-workers',
-      text: 'Lose only some messages, until “Bulkhead” shows no more reviews at all, while “Both” still does.',
-      hint: 'Lose 20 % of the messages, and watch the three workers for reviews.',
+      text: 'Lose some messages, until “Bulkhead” shows no reviews, but “Both” still does.',
+      hint: 'Set “Messages lost” to 20 %, and watch the three workers for reviews.',
       conclusion: 'Without a timeout, each lost message costs a worker for good. Rare losses add up.',
       needs: [
         { row: 'bulkhead', tag: 'leaked' },
@@ -42,8 +42,8 @@ export default definePlayground({
     },
     {
       id: 'timeout-costs-a-review',
-      text: 'Make the timeout do harm: let “Both” give up on a slow review, while “Bulkhead” shows one.',
-      hint: 'Make Reviews a little slower than the timeout of 3.6 s.',
+      text: 'Make “Both” give up on a slow review, while “Bulkhead” shows one.',
+      hint: 'Set “Reviews replies in” to 3.7 s, just over the timeout.',
       conclusion: 'A timeout can’t tell slow from lost, so it also ends calls that would have worked.',
       needs: [
         { row: 'both', tag: 'too slow' },
@@ -53,8 +53,8 @@ export default definePlayground({
     },
     {
       id: 'orders-for-reviews',
-      text: 'Find a case where “Timeout” shows a review that “Both” rejects, but fails an order that “Both” serves.',
-      hint: 'Make Reviews slow, but keep it just under the timeout of 3.6 s.',
+      text: 'Make “Timeout” fail an order, but show a review that “Both” rejects.',
+      hint: 'Set “Reviews replies in” to 3.2 s, just under the timeout.',
       conclusion: 'The wall saves the orders. Its price: reviews fail while a worker for orders is idle.',
       needs: [
         { row: 'both', node: 'readers', tag: 'beside idle' },

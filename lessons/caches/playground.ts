@@ -33,7 +33,7 @@ export default definePlayground({
     {
       id: 'ttl-causes-errors',
       text: 'Make a visitor get no price with “TTL”, but get it with “No TTL”.',
-      hint: 'Make queries slow, and wait until the entry expires.',
+      hint: 'Set “A query takes” to 1100 ms, and wait until the cache’s entry expires.',
       conclusion: 'A TTL has a cost: an expiry is enough to start a stampede.',
       needs: [
         { row: 'ttl', tag: 'expiry-stampede' },
@@ -44,15 +44,15 @@ export default definePlayground({
     {
       id: 'old-despite-leases',
       text: 'Make “+ Leases” show an old price because a message gets lost.',
-      hint: 'Cut the link between Admin and the cache. Then raise the price.',
+      hint: 'Cut the link between Admin and the cache. Then press “Raise the price”.',
       conclusion: 'Leases need the delete to arrive, so keep the TTL too.',
       needs: [{ row: 'leases', tag: 'undeleted' }],
       solution: [{ type: 'cut', link: 'admin-cache' }, { type: 'act', action: 'change' }, 6],
     },
     {
       id: 'only-with-leases',
-      text: 'Make two shops show a visitor a stale price, while leases keep it out.',
-      hint: 'Make queries slower than Admin’s write and delete. Then raise the price during a miss.',
+      text: 'Make “No TTL” and “TTL” show a stale price, but not “+ Leases”.',
+      hint: 'Set “A query takes” to 500 ms. Then press “Raise it during a miss”.',
       conclusion: 'The old set was refused. In return, this visitor waited for a query.',
       needs: [
         { row: 'leases', tag: 'refilled' },

@@ -19,7 +19,7 @@ export default definePlayground({
     {
       id: 'sequencer',
       label: 'Sequencer',
-      rule: 'Bob’s phone orders all messages and passes them on, so the Ann–Cem link is unused.',
+      rule: 'Bob’s phone orders and forwards all messages. The Ann–Cem link is unused.',
       params: { order: 'first is sequencer' },
     },
   ],
@@ -33,7 +33,7 @@ export default definePlayground({
     {
       id: 'two-orders',
       text: 'Make two phones in “Causal” show messages in different orders.',
-      hint: 'Raise the delay, so that Ann writes before she sees Cem’s message.',
+      hint: 'Set “Ann–Cem delay” to 1.5 s, so that Ann writes before she sees Cem’s message.',
       conclusion: 'Neither message caused the other, so both orders are fine.',
       needs: [
         { row: 'causal', tag: 'swapped' },
@@ -52,7 +52,7 @@ export default definePlayground({
     {
       id: 'both-others-fail',
       text: 'Make “Causal” hold a message back, and “Sequencer” give no answer.',
-      hint: 'Cut Ann off from Bob, who is the sequencer. Cem still sees her messages.',
+      hint: 'Cut the link between Ann and Bob. Bob is the sequencer, but Cem still sees Ann’s messages.',
       conclusion: 'In “Causal”, only readers wait. In “Sequencer”, writers wait too.',
       needs: [
         { row: 'causal', tag: 'held' },

@@ -32,20 +32,9 @@ export default definePlayground({
   ],
   goals: [
     {
-      id: 'too-short-but-lucky',
-      text: 'Put the clocks further apart than the wait, so that “Hybrid” fails, but not “Wait”.',
-      hint: 'The way through the bank takes time too. Put the clocks just 10 ms further apart than the wait.',
-      conclusion: 'That was luck: the bank added 15 ms to the wait.',
-      needs: [
-        { row: 'wait', tag: 'lucky' },
-        { row: 'hybrid', tag: 'wrong', isSameRequest: true },
-      ],
-      solution: [{ type: 'set', slider: 'error', value: 25 }],
-    },
-    {
       id: 'order-without-cancellation',
       text: 'Make “Ask T” save an order but not its cancellation, while “Wait” saves both.',
-      hint: 'Each server needs T for its own write. Cut only the link from B to T.',
+      hint: 'Cut the link between B and T. Each server needs T for its own write.',
       conclusion: 'Without an answer from T, a server can’t save any write.',
       needs: [
         { row: 'server', tag: 'only-ordered' },
@@ -54,9 +43,20 @@ export default definePlayground({
       solution: [{ type: 'cut', link: 'B-time' }],
     },
     {
+      id: 'too-short-but-lucky',
+      text: 'Put the clocks further apart than the wait, but make only “Hybrid” fail.',
+      hint: 'Set “Clock error” to ±25 ms. The clocks are then just 10 ms further apart than the wait.',
+      conclusion: 'That was luck: the bank added 15 ms to the wait.',
+      needs: [
+        { row: 'wait', tag: 'lucky' },
+        { row: 'hybrid', tag: 'wrong', isSameRequest: true },
+      ],
+      solution: [{ type: 'set', slider: 'error', value: 25 }],
+    },
+    {
       id: 'cover-bad-clocks',
-      text: 'Set the clock error to 40 ms or more. Make “Wait” safe, however fast the bank is.',
-      hint: 'One clock is fast and the other slow, so the wait must cover both errors.',
+      text: 'Make “Wait” safe for a clock error of ±40 ms, however fast the bank is.',
+      hint: 'Set “Clock error” to ±40 ms and “Commit wait” to 80 ms. The wait must cover both clocks’ errors.',
       conclusion: 'The cancellation wins, but each save takes 80 ms or more.',
       needs: [{ row: 'wait', tag: 'covered' }],
       solution: [

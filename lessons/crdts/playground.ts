@@ -31,9 +31,9 @@ export default definePlayground({
   goals: [
     {
       id: 'erase-and-survive',
-      text: 'Does erasing always hurt? Make “Later list” undo a deletion that “Erasing” keeps.',
+      text: 'Make a deleted item come back in “Later list”, but not in “Erasing”.',
       hint: 'Cut the link for about 6 s, and then heal it.',
-      conclusion: 'This list erases only what both phones have seen, so an outage alone does no harm.',
+      conclusion: '“Erasing” erases only what both phones have seen, so an outage alone does no harm.',
       needs: [
         { row: 'erase', tag: 'right' },
         { row: 'erase', tag: 'deletion', isSameRequest: true },
@@ -43,8 +43,8 @@ export default definePlayground({
     },
     {
       id: 'cannot-erase',
-      text: '“Erasing” should save space. Keep its phones apart until one stores three tombstones.',
-      hint: 'Crash Sam’s phone, and let Kim delete the flour. Then wait for two more of her deletions.',
+      text: 'Keep the phones in “Erasing” apart, until one stores three tombstones.',
+      hint: 'Crash Sam’s phone, and press “Kim deletes flour”. Then wait for two more of her deletions.',
       conclusion: 'A phone can edit alone, but it can’t erase until it hears from the other phone.',
       needs: [{ row: 'erase', tag: 'piled up' }],
       solution: [
@@ -54,8 +54,8 @@ export default definePlayground({
     },
     {
       id: 'faster-link',
-      text: 'Can a better network do harm? Change only the delay, and make “Erasing” undo a deletion.',
-      hint: 'Raise the delay to 3 s, and wait for a few edits. Then lower it all the way. You may need two tries.',
+      text: 'Change only the delay, and make a deleted item come back in “Erasing”.',
+      hint: 'Set “Link delay” to 3 s. After about 8 s, drag it down to 0.25 s. You may need two tries.',
       conclusion: 'A new list overtook an old one. “OR-set” is safe, because it stores its tombstones.',
       needs: [
         { row: 'erase', tag: 'returned' },

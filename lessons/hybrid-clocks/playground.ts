@@ -19,7 +19,7 @@ export default definePlayground({
     {
       id: 'limit',
       label: 'With limit',
-      rule: 'Hybrid, but a server rejects a timestamp that is over 200 ms ahead of its clock.',
+      rule: 'Hybrid, but a server rejects timestamps over 200 ms ahead of its clock.',
       params: { timestamps: 'hybrid', maxOffsetUs: MAX_OFFSET_US },
     },
   ],
@@ -31,9 +31,17 @@ export default definePlayground({
   ],
   goals: [
     {
+      id: 'order-from-the-future',
+      text: 'In “Hybrid”, make Shop stamp an order with a time in the future.',
+      hint: 'Set “Payment’s clock” to +400 ms. Kitchen’s “ready” then carries that time to Shop.',
+      conclusion: 'Messages spread a fast clock’s time, even back to Shop.',
+      needs: [{ row: 'hybrid', tag: 'future-order' }],
+      solution: [{ type: 'set', slider: 'skew', value: 400 }],
+    },
+    {
       id: 'hide-a-wrong-clock',
-      text: 'Set Payment’s clock 100 ms wrong or more. Get a fine order in “Wall clock”.',
-      hint: 'A backup breaks only if the clock’s error exceeds the time that a message takes. Raise the delay.',
+      text: 'Make Payment’s clock 100 ms wrong, but keep an order fine in “Wall clock”.',
+      hint: 'Set “Delay” to 120 ms, and “Payment’s clock” to −100 ms. The error must stay below the delay.',
       conclusion: 'The clock is still wrong. Only the slow network hides it.',
       needs: [{ row: 'wall', tag: 'hidden-error' }],
       solution: [
@@ -43,17 +51,9 @@ export default definePlayground({
       ],
     },
     {
-      id: 'order-from-the-future',
-      text: 'Shop’s clock is right. Make “Hybrid” stamp “ordered” with a future time.',
-      hint: 'Shop comes first in each order, but Kitchen’s “ready” has a timestamp too. Make Payment’s clock very fast.',
-      conclusion: 'Messages spread a fast clock’s time, even back to Shop.',
-      needs: [{ row: 'hybrid', tag: 'future-order' }],
-      solution: [{ type: 'set', slider: 'skew', value: 400 }],
-    },
-    {
       id: 'reject-the-true-time',
-      text: 'The limit stops fast clocks. Make it reject a timestamp that is exactly right.',
-      hint: 'A server can compare a timestamp only with its own clock. Make Payment’s clock very slow.',
+      text: 'Make “With limit” reject a timestamp that is exactly right.',
+      hint: 'Set “Payment’s clock” to −400 ms. A server can compare a timestamp only with its own clock.',
       conclusion: 'No backup breaks, but one slow clock stops good orders.',
       needs: [{ row: 'limit', tag: 'true-time-rejected' }],
       solution: [{ type: 'set', slider: 'skew', value: -400 }],

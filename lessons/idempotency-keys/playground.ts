@@ -32,16 +32,16 @@ export default definePlayground({
   goals: [
     {
       id: 'receipt-first',
-      text: 'Get Nora her receipt first, and charge her card only afterwards.',
-      hint: 'Raise the write time to 480 ms or more. A retry then arrives between the two writes.',
+      text: 'In “Key first”, get Nora her receipt before her card is charged.',
+      hint: 'Set “Write time” to 580 ms. A retry then arrives between the two writes.',
       conclusion: 'This looks fast, but a key that is saved first only means “started”, not “paid”.',
       needs: [{ row: 'key-first', tag: 'early' }],
       solution: [{ type: 'set', slider: 'work', value: 580 }],
     },
     {
       id: 'two-in-one-crash',
-      text: 'Get Nora two free pizzas with a single crash.',
-      hint: 'Raise the write time to 880 ms. When two keys are saved beside $0, crash Payments, and restart it.',
+      text: 'In “Key first”, get Nora two free pizzas with a single crash.',
+      hint: 'Set “Write time” to 880 ms. When two keys are saved beside $0, crash Payments, and restart it.',
       conclusion: 'One crash hits all payments that are between their two writes.',
       needs: [{ row: 'key-first', tag: 'two-unpaid' }],
       solution: [
@@ -54,8 +54,8 @@ export default definePlayground({
     },
     {
       id: 'three-prices',
-      text: 'Make the same pizza cost $0 in one row, $10 in another, and more in the third.',
-      hint: 'Raise the write time, so that a crash is easy to aim. Then crash Payments, and restart it.',
+      text: 'Make one pizza cost $0 in one row, $10 in another, and more in the third.',
+      hint: 'Set “Write time” to 480 ms. Then crash Payments, and restart it. You may need a few tries.',
       conclusion: 'Only the transaction charged once. Its price: Nora waits for the commit.',
       needs: [
         { row: 'transaction', tag: 'right' },

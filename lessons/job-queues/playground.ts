@@ -25,18 +25,10 @@ export default definePlayground({
   ],
   sliders: ['work', 'timeout'],
   meters: [
-    { type: 'gauge', gauge: 'extra', label: 'extra' },
+    { type: 'gauge', gauge: 'extra', label: 'extra books' },
     { type: 'gauge', gauge: 'wait', label: 'longest wait' },
   ],
   goals: [
-    {
-      id: 'behind-a-rerun',
-      text: 'In “Timeout”, make a new order wait for the rerun of a job that hasn’t failed.',
-      hint: 'Make the work take much longer than the visibility timeout.',
-      conclusion: 'A timeout that is too short also wastes workers, so other orders wait.',
-      needs: [{ row: 'timeout', tag: 'crowded-out' }],
-      solution: [{ type: 'set', slider: 'work', value: 2500 }],
-    },
     {
       id: 'held-by-heartbeats',
       text: 'Make heartbeats keep a job with a worker that can’t finish it.',
@@ -46,9 +38,17 @@ export default definePlayground({
       solution: [{ type: 'cut', link: 'A-printer' }],
     },
     {
+      id: 'behind-a-rerun',
+      text: 'In “Timeout”, make an order wait while a job that hasn’t failed runs again.',
+      hint: 'Set “Work takes” to 2.5 s, which is longer than the timeout. Then wait for a few orders.',
+      conclusion: 'A timeout that is too short also wastes workers, so other orders wait.',
+      needs: [{ row: 'timeout', tag: 'crowded-out' }],
+      solution: [{ type: 'set', slider: 'work', value: 2500 }],
+    },
+    {
       id: 'only-with-key',
       text: 'Make two shops print an order twice, while “+ Key” prints it once.',
-      hint: 'Shorten the timeout to 1 s, and lose some messages.',
+      hint: 'Set “Visibility timeout” to 1 s and “Messages lost” to 30 %. Then wait for a few orders.',
       conclusion: 'The key stopped the second book, but the job still ran twice.',
       needs: [
         { row: 'key', tag: 'ignored' },

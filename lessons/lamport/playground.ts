@@ -7,13 +7,13 @@ export default definePlayground({
     {
       id: 'wall',
       label: 'Wall clock',
-      rule: 'Each server stamps a line with the time on its own clock.',
+      rule: 'Each server stamps a line with the time on its own clock, in ms.',
       params: { sort: 'clock' },
     },
     {
       id: 'own',
       label: 'Own + 1',
-      rule: 'Each server counts only its own lines. Ties are listed Shop, Payment, Kitchen.',
+      rule: 'Each server counts only its own lines. Ties go Shop, Payment, Kitchen.',
       params: { sort: 'number', counterRule: 'own' },
     },
     {
@@ -26,21 +26,21 @@ export default definePlayground({
   sliders: ['skew', 'delay'],
   meters: [
     { type: 'wrong', label: 'effect first' },
-    { type: 'gauge', gauge: 'outOfTime', label: 'out of time order' },
+    { type: 'gauge', gauge: 'outOfTime', label: 'newer first' },
   ],
   goals: [
     {
       id: 'swap-own-lines',
-      text: 'Make “Wall clock” list two of Payment’s own lines in the wrong order.',
-      hint: 'Payment logs a line every 200 ms. Set its clock back by more than that, in one quick move.',
+      text: 'Make “Wall clock” list two of Payment’s own log lines in the wrong order.',
+      hint: 'Drag “Payment’s clock” to −400 ms in one quick move. Payment logs a line every 200 ms.',
       conclusion: 'A clock that jumps back can mix up even one server’s own lines.',
       needs: [{ row: 'wall', tag: 'own-lines' }],
       solution: [1, { type: 'set', slider: 'skew', value: -400 }],
     },
     {
       id: 'miss-an-order',
-      text: '“Own + 1” looks fine. Make it list an effect above its cause.',
-      hint: 'Its counters agree only while every server sees every order. Crash Kitchen for one order, and restart it.',
+      text: 'Make “Own + 1” list an effect above its cause.',
+      hint: 'Crash Kitchen until it has missed an order. Then restart it.',
       conclusion: 'Once a server misses an order, “Own + 1” never catches up. “Lamport” does.',
       needs: [
         { row: 'own', tag: 'wrong' },
@@ -50,8 +50,8 @@ export default definePlayground({
     },
     {
       id: 'out-of-time-order',
-      text: '“Lamport” always puts causes first. Make it list a new line above an older one.',
-      hint: 'Shop learns Kitchen’s number from “ready”. Raise the delay until the next order starts before “ready” arrives.',
+      text: 'Make “Lamport” list a newer log line above an older one.',
+      hint: 'Set “Delay” to 80 ms. The next order then starts before Kitchen’s “ready” reaches Shop.',
       conclusion: 'Causes still come first, but concurrent lines can be out of time order.',
       needs: [{ row: 'lamport', tag: 'out-of-time' }],
       solution: [{ type: 'set', slider: 'delay', value: 80 }],

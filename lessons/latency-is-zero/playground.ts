@@ -25,7 +25,7 @@ export default definePlayground({
     {
       id: 'hedged',
       label: 'Hedged',
-      rule: 'The phone sends one batch, and repeats it once if 200 ms pass without an answer.',
+      rule: 'The phone sends one batch, and repeats it once after 200 ms of silence.',
       params: { strategy: 'batched', hedgeUs: HEDGE_US },
     },
   ],
@@ -33,21 +33,21 @@ export default definePlayground({
   meters: [
     { type: 'gauge', gauge: 'wait', label: 'wait' },
     { type: 'gauge', gauge: 'late', label: 'over 1 s' },
-    { type: 'gauge', gauge: 'requests', label: 'sent last time' },
+    { type: 'gauge', gauge: 'requests', label: 'requests' },
   ],
   goals: [
     {
       id: 'slow-without-moving',
       text: 'Make “Sequential” take more than 1 s, without moving Nora away.',
-      hint: 'The restaurant is doing well, and its menu grows. Add dishes.',
+      hint: 'Set “Dishes” to 30, and leave the distance as it is.',
       conclusion: 'No message is slower, but each dish adds a round trip.',
       needs: [{ row: 'sequential', tag: 'long-chain' }],
       solution: [{ type: 'set', slider: 'dishes', value: 30 }],
     },
     {
       id: 'needless-hedge',
-      text: 'Make “Hedged” ask twice for a menu, although its first request gets the answer.',
-      hint: 'It asks again after 200 ms. Move Nora away, until a normal answer takes longer than that.',
+      text: 'Make “Hedged” ask twice, although its first request gets the answer.',
+      hint: 'Set “Distance” to 17,000 km. A normal answer then takes more than 200 ms.',
       conclusion: 'If the timer is too short, healthy requests go out twice.',
       needs: [{ row: 'hedged', tag: 'needless-hedge' }],
       solution: [{ type: 'set', slider: 'distance', value: 17_000 }],
@@ -55,7 +55,7 @@ export default definePlayground({
     {
       id: 'only-hedged',
       text: 'Make “Hedged” the only phone that gets a whole menu.',
-      hint: 'Lose about 30 % of the messages, and wait for a few menus.',
+      hint: 'Set “Messages lost” to 30 %, and wait for a few menus.',
       conclusion: 'One repeat saved the batch, for an extra request and 200 ms.',
       needs: [
         { row: 'hedged', tag: 'rescued' },

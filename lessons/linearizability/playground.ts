@@ -7,19 +7,19 @@ export default definePlayground({
     {
       id: 'own',
       label: 'Own copy',
-      rule: 'Server A says “done” without waiting for B. Each server answers reads from its own copy.',
+      rule: 'Server A says “done” at once. Each server answers reads from its own copy.',
       params: DIMMER_DESIGNS.ownCopy,
     },
     {
       id: 'wait',
       label: 'Wait for B',
-      rule: 'Server A says “done” only when B has the write too. Each server answers reads from its own copy.',
+      rule: 'Server A says “done” once B has the write. Each server reads its own copy.',
       params: DIMMER_DESIGNS.waitForB,
     },
     {
       id: 'forward',
       label: 'B asks A',
-      rule: 'Server A says “done” without waiting for B. Server B forwards every read to A.',
+      rule: 'Server A says “done” at once. Server B forwards every read to A.',
       params: DIMMER_DESIGNS.forward,
     },
   ],
@@ -32,16 +32,16 @@ export default definePlayground({
   goals: [
     {
       id: 'back-despite-done',
-      text: 'In “Wait for B”, make Bob miss a value that Carol has already read. Alice’s write must still succeed.',
-      hint: 'Slow the update down until Bob’s read reaches B first, but stay under the timeout. Try a delay of 120 ms.',
+      text: 'In “Wait for B”, make Bob miss a successful write that Carol has already read.',
+      hint: 'Set “A–B delay” to 120 ms. Bob’s read then reaches B before the update does.',
       conclusion: 'Waiting for B delays only “done”. Carol can still read a write before B has it.',
       needs: [{ row: 'wait', node: 'bob', tag: 'back despite done' }],
       solution: [{ type: 'set', slider: 'delay', value: 120 }],
     },
     {
       id: 'old-on-arrival',
-      text: '“B asks A” is linearizable. Still, make Bob’s answer arrive with an old value, after Alice has heard “done” for a newer one.',
-      hint: 'Alice must write while A’s answer travels to Bob. Try a delay of 120 ms, and let Bob read at 210 ms.',
+      text: 'In “B asks A”, make Bob get an old value after a newer write is “done”.',
+      hint: 'Set “A–B delay” to 120 ms and “Bob reads at” to 210 ms. Alice then writes while the answer travels.',
       conclusion: 'A linearizable answer is true at some moment of the read. It can be old on arrival.',
       needs: [{ row: 'forward', node: 'bob', tag: 'overtaken' }],
       solution: [

@@ -26,22 +26,22 @@ export default definePlayground({
   sliders: ['loss', 'work'],
   meters: [
     { type: 'gauge', gauge: 'skipped', label: 'skipped' },
-    { type: 'gauge', gauge: 'extra', label: 'extra' },
+    { type: 'gauge', gauge: 'extra', label: 'extra payments' },
     { type: 'gauge', gauge: 'lag', label: 'lag' },
   ],
   goals: [
     {
       id: 'skip-without-crash',
-      text: 'Make “Commit first” skip a refund that its consumer did try to pay.',
-      hint: 'Lose some messages on the way to the database.',
+      text: 'Make “Commit first” skip a refund that its consumer tried to pay.',
+      hint: 'Set “Messages lost” to 40 %, so that a payment doesn’t reach the database.',
       conclusion: 'After the commit, one lost payment is enough, even without a crash.',
       needs: [{ row: 'first', tag: 'skipped-by-drop' }],
       solution: [{ type: 'set', slider: 'loss', value: 40 }],
     },
     {
       id: 'twice-by-healing',
-      text: 'Make “Commit last” pay a refund twice by repairing something.',
-      hint: 'Cut the owner off from the database. Once the other consumer pays, heal the link.',
+      text: 'Make “Commit last” pay a refund twice, by healing a cut link.',
+      hint: 'Cut the link between the owner and the database. When the other consumer pays, heal it.',
       conclusion: 'The replaced consumer kept retrying, and the repair let it pay.',
       needs: [{ row: 'last', tag: 'healed-zombie' }],
       solution: ['A-database', 'B-database'].flatMap(
@@ -50,8 +50,8 @@ export default definePlayground({
     },
     {
       id: 'only-with-transaction',
-      text: 'Make both other groups go wrong, while “Transaction” survives a fault.',
-      hint: 'Raise the work to 400 ms, so that batches grow. Then restart a consumer as it pays.',
+      text: 'Make two groups skip or repeat refunds, while “Transaction” survives a fault.',
+      hint: 'Set “Work per refund” to 400 ms. After about 5 s, press “Restart a consumer as it pays”.',
       conclusion: 'The stored offset stays right. It costs an extra read per batch.',
       needs: [
         { row: 'transaction', tag: 'recovered' },
