@@ -35,9 +35,9 @@ export default definePlayground({
       hint: 'Cut the link for about 6 s, and then heal it.',
       conclusion: '“Erasing” erases only what both phones have seen, so an outage alone does no harm.',
       needs: [
-        { row: 'erase', tag: 'right' },
+        { row: 'later', tag: 'wrong' },
+        { row: 'erase', tag: 'right', isSameRequest: true },
         { row: 'erase', tag: 'deletion', isSameRequest: true },
-        { row: 'later', tag: 'wrong', isSameRequest: true },
       ],
       solution: [{ type: 'cut', link: 'K-S' }, 3, { type: 'heal', link: 'K-S' }],
     },

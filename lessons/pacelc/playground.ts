@@ -74,7 +74,7 @@ export default definePlayground({
       id: 'fresh-from-afar',
       text: 'In “W 2, R 2”, show Ann a confirmed price that New York doesn’t have.',
       hint: 'Cut the link between Singapore and New York. Ann’s read still reaches Dublin.',
-      conclusion: 'Any two pairs of cities share one. Ann’s wait bought the fresh price.',
+      conclusion: 'Any two pairs of cities share one. Ann waited, and got the fresh price.',
       needs: [{ row: 'two', node: 'ann', tag: 'fresh from afar' }],
       solution: [{ type: 'cut', link: 'york-singapore' }],
     },

@@ -234,7 +234,7 @@ function listRequestClaims(run: RecordedRun, op: OperationRecord, all: readonly 
       () => expect([op.outcome, saved]).toEqual(['failed', undefined]),
     ],
     [
-      /It had begun to store its decision, so its error means “I don’t know”/,
+      /It had begun to store its decision, so it couldn’t say what had happened/,
       () =>
         expect([op.outcome, messages.some(({ sent }) => sent.kind === 'store')]).toEqual(['unknown', true]),
     ],

@@ -146,15 +146,15 @@ function createOracle(trace: readonly Entry[], merge: string) {
       ],
       [/because the numbers are equal/, () => expect(new Set(conflict?.after.map(getNumber)).size).toBe(1)],
       [
-        /because (\w+ is ahead in counter [^.]+)/,
+        /because (\w+ has the higher counter for [^.]+)/,
         (list = '') => {
           const turns = [turn, ...siblings];
           const leads = turns.map((a) => {
             const isAhead = (phone: string) =>
               turns.every((b) => a === b || (getVector(a)[phone] ?? 0) > (getVector(b)[phone] ?? 0));
-            return `${DISHES[toPerson(a)]} in ${PHONES.filter(isAhead).find((phone) => phone === PHONES[toPerson(a)])}`;
+            return `${DISHES[toPerson(a)]} for ${PHONES.filter(isAhead).find((phone) => phone === PHONES[toPerson(a)])}`;
           });
-          expect(splitNames(list.replace('is ahead in counter', 'in'))).toEqual(leads);
+          expect(splitNames(list.replace('has the higher counter for', 'for'))).toEqual(leads);
         },
       ],
       miss('the update was lost', ['lost']),

@@ -115,7 +115,7 @@ function describeRound(request: LoggedRequest, decision: Decision | undefined, b
   if (completion?.outcome === 'failed')
     return `Replica ${cause}. It hadn’t begun to store its decision, so it could tell ${name} that nothing had happened.`;
   const doubt = rejection
-    ? `It had begun to store its decision, so its error means “I don’t know”.`
+    ? `It had begun to store its decision, so it couldn’t say what had happened.`
     : `So ${name} can’t know what happened.`;
   return `Replica ${cause}. ${doubt} ${describeFate(decision, books)}`;
 }

@@ -45,7 +45,7 @@ function describeDefeat({ plan }: Choice, { rivals, phone }: Comparison, isErase
 function describeConflict({ plan }: Choice, { phone, rivals }: Comparison, { merge }: Params): string {
   const leads = [plan, ...rivals].map(
     (other, index) =>
-      `${getDish(other)} ${index === 0 ? 'is ahead in counter' : 'in'} ${getChooser(other.turn).phone}`,
+      `${getDish(other)} ${index === 0 ? 'has the higher counter for' : 'for'} ${getChooser(other.turn).phone}`,
   );
   const reason = merge === 'siblings' ? formatList(leads) : 'the numbers are equal';
   return `${formatPhone(phone)} kept it beside ${formatPlans(rivals)}, because ${reason}.`;

@@ -147,7 +147,7 @@ function describeFreshRead(request: LoggedRequest, read: Read, answer: Entry, wa
   if (getVersion(cell) > getWrittenVersion(read.confirmed))
     return `${start} Leo hadn’t heard “saved” for that price when the read began. A read may show such a write, but then later reads must too.`;
   if (lacks(read.ownCell as Cell, read.confirmed))
-    return `${start} ${getName(request.home)} had only ${readCell(read.ownCell as Cell)}, so the wait bought the fresh price.`;
+    return `${start} ${getName(request.home)} had only ${readCell(read.ownCell as Cell)}, so the fresh price came from another city.`;
   return `${start} No newer price had been confirmed or shown when the read began.`;
 }
 

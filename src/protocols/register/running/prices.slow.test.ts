@@ -200,7 +200,7 @@ function listClaims(trace: readonly Entry[], op: OperationRecord, all: readonly 
       () => expect(parsePrice(price)).toBeGreaterThan(confirmedPrice),
     ],
     [
-      new RegExp(`${city} had only (\\$\\d+), so the wait bought the fresh price`),
+      new RegExp(`${city} had only (\\$\\d+), so the fresh price came from another city`),
       (name, old) => {
         expect(readCopy(trace, getId(name), Number(messages[0]?.end?.id), FIRST_PRICE)).toBe(old);
         expect(parsePrice(old)).toBeLessThan(confirmedPrice);

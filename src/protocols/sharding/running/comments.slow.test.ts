@@ -99,11 +99,11 @@ function createOracle(trace: readonly Entry[]) {
     const hasAnswer = (kind: string, shard: string, name: string) =>
       isAnswered && answer?.sent.kind === kind && answer.sent.from === SHARDS[shard] && name === video;
     const facts: Record<string, (...groups: string[]) => unknown> = {
-      'Shard (.) saved this comment on video (★|\\d+), with (\\d) ahead of it in the queue': (
+      'Shard (.) saved this comment on video (★|\\d+), and its queue (?:was empty|held ([1-9]) before it)': (
         shard,
         name,
         count,
-      ) => hasAnswer('saved', shard, name) && queue.length === Number(count),
+      ) => hasAnswer('saved', shard, name) && queue.length === Number(count ?? 0),
       'Shard (.) rejected this comment on video (★|\\d+)': (shard, name) =>
         hasAnswer('rejected', shard, name),
       'Its queue was full: (\\d) comments, (\\d) of them on ★': (count, viral) =>

@@ -44,7 +44,7 @@ function describeRequest(request: TrackedRequest, end: RequestEnd): string {
   const page = `The page of ${video} needs ${formatCount(shards.length, 'shard')}.`;
   switch (end) {
     case 'saved':
-      return `${formatShard(shards[0])} saved this comment on ${video}, with ${videos.length} ahead of it in the queue.`;
+      return `${formatShard(shards[0])} saved this comment on ${video}, and ${videos.length > 0 ? `its queue held ${videos.length} before it` : 'its queue was empty'}.`;
     case 'rejected':
       return `${formatShard(shards[0])} rejected this comment on ${video}. Its queue was full: ${videos.length} comments, ${videos.filter(isViral).length} of them on ★.`;
     case 'rows':

@@ -81,7 +81,7 @@ function readTracking(trace: readonly Entry[], id: string, nowUs: number) {
       },
     ],
     [
-      /A late page with it came after #(\d+), and the phone ignored it/,
+      /Its page came late, when the phone already showed #(\d+), so the phone ignored that page/,
       (newer) => expect(pages.map(getShownBefore).filter((shown) => shown > number)).toContain(Number(newer)),
     ],
     [/The report found the tracker down/, () => expect(report.fate).toBe('receiver down')],

@@ -80,7 +80,7 @@ export function explainPoolVisit(
       };
     }
     case 'full': {
-      const idle = workers.includes(null) ? ' A worker on the other side of the wall was idle.' : '';
+      const idle = workers.includes(null) ? ' A worker of the other pool was idle.' : '';
       return {
         text: `All ${pool.length} ${name} were busy: ${describeHolders(held, reply.id)}.${idle}`,
         entries: [

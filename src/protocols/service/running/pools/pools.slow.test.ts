@@ -129,7 +129,7 @@ function rebuildVisit(
     ],
     [/(?:and )?(\d) worked on an order/, (count) => expect(Number(count)).toBe(orderCount)],
     [
-      /A worker on the other side of the wall was idle/,
+      /A worker of the other pool was idle/,
       () => expect(isSplit && busy.length - held.length < 3).toBe(true),
     ],
     [
