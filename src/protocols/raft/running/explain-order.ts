@@ -2,6 +2,7 @@
 
 import type { Explanation } from '#/engine/running/running-system';
 import type { EntryOf, Micros } from '#/engine/sim';
+import { formatList } from '#/engine/text';
 import { MAX_UNCOMMITTED } from './order-roles';
 
 export interface Flight {
@@ -39,8 +40,8 @@ export interface Call {
   readonly attempts: Attempt[];
 }
 
-/** An order that Alice has heard “saved” for. */
-export interface SavedOrder {
+/** An order that Alice has heard “saved” for, or that Bob has read, with that request. */
+export interface KnownOrder {
   readonly invoked: EntryOf<'invoked'>;
   readonly number: number;
   readonly attempt: Attempt;
@@ -97,37 +98,41 @@ export function explainAnswer(attempt: Attempt, order: number) {
 }
 
 /** `uncommitted`: the leader had the order, but didn't know yet that it was committed. */
-export function getStaleCause({ leader, answer }: Attempt, { number, attempt }: SavedOrder) {
+export function getStaleCause({ leader, answer }: Attempt, { number, attempt }: KnownOrder) {
   if (leader.term < attempt.leader.term) return 'replaced';
   return answer?.orders.has(number) ? 'uncommitted' : 'lacking';
 }
 
-export function explainStaleRead(attempt: Attempt, order: number, missed: SavedOrder) {
+export function explainStaleRead(attempt: Attempt, order: number, missed: KnownOrder) {
   const { leader } = attempt;
-  const saver = missed.attempt.leader;
+  const source = missed.attempt.leader;
   const cause = getStaleCause(attempt, missed);
   const reason = {
     replaced: `${leader.node} still acted as leader of term ${leader.term}`,
     uncommitted: `${leader.node} had it, but hadn’t committed its no-op of term ${leader.term} yet`,
     lacking: `${leader.node} led term ${leader.term} without it`,
   }[cause];
-  const save = missed.attempt.answer as Flight;
+  const { sent } = missed.attempt.answer as Flight;
+  const [verb, label] = sent.to === 'bob' ? ['shown Bob', 'shows'] : ['saved', 'saves'];
   return explain(
-    `${saver.node} had saved #${missed.number} in term ${saver.term}. ${reason}, and told Bob ${formatOrder(order)}.`,
+    `${source.node} had ${verb} #${missed.number} in term ${source.term}. ${reason}, and told Bob ${formatOrder(order)}.`,
     listAnswerFlights(attempt),
     [
-      { node: saver.node, at: save.sent.at, label: `saves #${missed.number}`, tone: 'ok' },
+      { node: source.node, at: sent.at, label: `${label} #${missed.number}`, tone: 'ok' },
       ...(cause === 'replaced' ? [] : [markWin(leader, 'stored')]),
       markEnd(attempt.answer as Flight, formatOrder(order), 'harm'),
     ],
   );
 }
 
-export function explainLoss({ number, attempt }: SavedOrder, winner: Leadership) {
+/** @param holders The servers that have the order on disk. */
+export function explainSkip({ number, attempt }: KnownOrder, winner: Leadership, holders: readonly string[]) {
   const { vote, node, term } = winner;
   const confirmation = getConfirmation(attempt);
+  const hope =
+    holders.length > 0 ? ` It is still on disk at ${formatList(holders)}, so it may come back.` : '';
   return explain(
-    `${vote.sent.from} had the saved #${number}, but voted for ${node}. So ${node} won term ${term} without #${number} in its log.`,
+    `${vote.sent.from} had the saved #${number}, but voted for ${node}. So ${node} won term ${term} without that order.${hope}`,
     [confirmation?.trigger, confirmation, vote.trigger, vote],
     [
       { node: attempt.leader.node, at: attempt.answer?.sent.at ?? 0, label: `saves #${number}`, tone: 'ok' },

@@ -1,4 +1,7 @@
-/** Follows each order and read. A saved order is lost once a later leader lacks it, and a read is stale if it misses one. */
+/**
+ * Follows each order and read. A saved order is skipped if a later leader lacks it, which breaks Leader Completeness
+ * even if a disk brings it back. A read is stale if Alice or Bob had already heard of a later order.
+ */
 
 import { asMessage } from '#/engine/contracts/selectors';
 import { getMessageKey } from '#/engine/running/message-key';
@@ -9,25 +12,25 @@ import { TERM_AND_VOTE } from '../disk';
 import {
   type Call,
   explainAnswer,
-  explainLoss,
   explainSilence,
+  explainSkip,
   explainStaleRead,
   type Flight,
   getStaleCause,
+  type KnownOrder,
   type Leadership,
-  type SavedOrder,
 } from './explain-order';
 import { getLast, type OrderLog, type OrderMessages } from './order-roles';
 
 /**
- * `mass loss`: it is one of at least four saved orders that one election has lost.
+ * `mass skip`: it is the newest of at least four saved orders that one election has skipped.
  * `uncommitted`: a new leader had the order that a read has missed.
  * `refused`: no server led, after a voter had refused an older log.
  */
-export type OrderTag = Status | 'mass loss' | 'uncommitted' | 'refused';
+export type OrderTag = Status | 'mass skip' | 'uncommitted' | 'refused';
 
 export interface OrderFacts {
-  readonly lostCount: number;
+  readonly skippedCount: number;
   readonly staleCount: number;
   readonly timeoutCount: number;
   readonly lastWonTerm: number;
@@ -36,7 +39,7 @@ export interface OrderFacts {
 }
 
 /** It also stands for the old orders that are in exactly the same logs. */
-type TrackedOrder = SavedOrder & { count: number; isLost?: boolean };
+type TrackedOrder = KnownOrder & { count: number; isSkipped?: boolean };
 
 const NO_ORDERS: ReadonlySet<number> = new Set();
 
@@ -44,16 +47,18 @@ export function createOrderJudge(report: (outcome: Outcome<OrderTag>) => void): 
   const flights = new Map<string, Flight>();
   const calls = new Map<
     string,
-    Call & { readonly lastSaved: SavedOrder | undefined; refusal?: Flight | undefined }
+    Call & { readonly known: KnownOrder | undefined; refusal?: Flight | undefined }
   >();
   /** The orders in each server's log. A log keeps only its end, so they are followed from copy to copy. */
   const logs = new Map<string, ReadonlySet<number>>();
   const leaders = new Map<string, Leadership>();
   let saved: TrackedOrder[] = [];
+  /** The latest order that a client has heard of. No read that begins later may show an older one. */
+  let newest: KnownOrder | undefined;
   let lastWinner: Leadership | undefined;
   let refusal: Flight | undefined;
   let delivered: Flight | undefined;
-  let facts: OrderFacts = { lostCount: 0, staleCount: 0, timeoutCount: 0, lastWonTerm: 0, answers: {} };
+  let facts: OrderFacts = { skippedCount: 0, staleCount: 0, timeoutCount: 0, lastWonTerm: 0, answers: {} };
 
   const getTrigger = ({ event }: Entry) => (delivered?.end?.event === event ? delivered : undefined);
   const getTerm = (flight: Flight | undefined) =>
@@ -69,16 +74,23 @@ export function createOrderJudge(report: (outcome: Outcome<OrderTag>) => void): 
     report({ id, node, startUs, endUs, status: tags[0] as Status, listTags: () => tags, explain });
   }
 
-  function reportLosses(winner: Leadership, nowUs: Micros): void {
+  function reportSkips(winner: Leadership, nowUs: Micros): void {
     const missing = saved.filter(
       ({ number, attempt }) => attempt.leader.term < winner.term && !winner.orders.has(number),
     );
-    const lost = missing.filter(({ isLost }) => !isLost);
-    const count = lost.reduce((sum, order) => sum + order.count, 0);
-    facts = { ...facts, lostCount: facts.lostCount + count };
-    for (const order of lost) {
-      order.isLost = true;
-      end(order.invoked, nowUs, count >= 4 ? ['wrong', 'mass loss'] : ['wrong'], explainLoss(order, winner));
+    const skipped = missing.filter(({ isSkipped }) => !isSkipped);
+    const count = skipped.reduce((sum, order) => sum + order.count, 0);
+    facts = { ...facts, skippedCount: facts.skippedCount + count };
+    for (const order of skipped) {
+      order.isSkipped = true;
+      const holders = [...logs].flatMap(([node, orders]) => (orders.has(order.number) ? node : [])).sort();
+      const isMass = count >= 4 && order === skipped.at(-1);
+      end(
+        order.invoked,
+        nowUs,
+        isMass ? ['wrong', 'mass skip'] : ['wrong'],
+        explainSkip(order, winner, holders),
+      );
     }
   }
 
@@ -87,7 +99,7 @@ export function createOrderJudge(report: (outcome: Outcome<OrderTag>) => void): 
     const copies = [...logs.values(), ...[...flights.values()].map(({ orders }) => orders)];
     const latest = new Map<string, TrackedOrder>();
     for (const order of saved.slice(0, -KEPT_GAPS)) {
-      const key = [order.isLost, ...copies.map((orders) => orders.has(order.number))].join();
+      const key = [order.isSkipped, ...copies.map((orders) => orders.has(order.number))].join();
       order.count += latest.get(key)?.count ?? 0;
       latest.set(key, order);
     }
@@ -99,17 +111,19 @@ export function createOrderJudge(report: (outcome: Outcome<OrderTag>) => void): 
   function onLogSaved(entry: EntryOf<'persisted'>): void {
     const node = entry.node as string;
     const trigger = getTrigger(entry) as Flight;
-    const { term, order } = getLast(entry.value as OrderLog);
+    const log = entry.value as OrderLog;
+    const { term } = getLast(log);
     const orders = logs.get(node) ?? NO_ORDERS;
     if (trigger.sent.kind === 'AppendEntries') logs.set(node, trigger.orders);
-    else if (trigger.sent.kind === 'request')
-      logs.set(node, new Set([...saved.flatMap(({ number }) => (orders.has(number) ? number : [])), order]));
-    else if (trigger.sent.kind === 'Vote') {
+    else if (trigger.sent.kind === 'request') {
+      const kept = saved.flatMap(({ number }) => (orders.has(number) ? number : []));
+      logs.set(node, new Set([...kept, ...log.entries.map(({ order }) => order)]));
+    } else if (trigger.sent.kind === 'Vote') {
       const winner = { node, term, vote: trigger, orders };
       leaders.set(node, winner);
       if (term > facts.lastWonTerm) lastWinner = winner;
       facts = { ...facts, lastWonTerm: lastWinner?.term ?? 0 };
-      reportLosses(winner, entry.at);
+      reportSkips(winner, entry.at);
     }
   }
 
@@ -153,10 +167,10 @@ export function createOrderJudge(report: (outcome: Outcome<OrderTag>) => void): 
     const call = calls.get(op);
     if (!call) return;
     calls.delete(op);
-    const { invoked, attempts, lastSaved } = call;
+    const { invoked, attempts, known } = call;
     const attempt = attempts.find(({ answer }) => observation.as === 'value' && answer === delivered);
     const order = observation.value as number;
-    const isStale = node === 'bob' && order < (lastSaved?.number ?? 0);
+    const isStale = node === 'bob' && order < (known?.number ?? 0);
     const answers = { ...facts.answers, [node as string]: attempt ? { order, isStale } : null };
     facts = {
       ...facts,
@@ -170,16 +184,17 @@ export function createOrderJudge(report: (outcome: Outcome<OrderTag>) => void): 
         attempts.length === 0 && call.refusal ? ['error', 'refused'] : [isInDoubt ? 'unknown' : 'error'];
       return end(invoked, at, tags, explainSilence(call, at, call.refusal));
     }
-    if (isStale && lastSaved) {
+    if (isStale && known) {
       const tags: OrderTag[] =
-        getStaleCause(attempt, lastSaved) === 'uncommitted' ? ['wrong', 'uncommitted'] : ['wrong'];
-      return end(invoked, at, tags, explainStaleRead(attempt, order, lastSaved));
+        getStaleCause(attempt, known) === 'uncommitted' ? ['wrong', 'uncommitted'] : ['wrong'];
+      return end(invoked, at, tags, explainStaleRead(attempt, order, known));
     }
     end(invoked, at, ['right'], explainAnswer(attempt, order));
+    if (node === 'alice' || order > (newest?.number ?? 0)) newest = { invoked, number: order, attempt };
     if (node !== 'alice') return;
     saved.push({ invoked, number: order, attempt, count: 1 });
     // A later leader may have won while the confirmation was under way.
-    if (lastWinner && lastWinner.term > attempt.leader.term) reportLosses(lastWinner, at);
+    if (lastWinner && lastWinner.term > attempt.leader.term) reportSkips(lastWinner, at);
     mergeOldOrders();
   }
 
@@ -192,7 +207,7 @@ export function createOrderJudge(report: (outcome: Outcome<OrderTag>) => void): 
   return {
     onEntry(entry) {
       if (entry.type === 'invoked')
-        calls.set(entry.op, { invoked: entry, requests: [], attempts: [], lastSaved: saved.at(-1) });
+        calls.set(entry.op, { invoked: entry, requests: [], attempts: [], known: newest });
       else if (entry.type === 'sent') onSent(entry);
       else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
       else if (entry.type === 'completed') onCompleted(entry);

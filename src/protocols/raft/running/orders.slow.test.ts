@@ -1,5 +1,6 @@
-import { group, range } from 'd3-array';
+import { greatest, group, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
+import { checkHistory, type HistoryOperation } from '#/engine/checkers';
 import type { RunSnapshot } from '#/engine/contracts';
 import type { KeptOutcome } from '#/engine/running/endless-run';
 import {
@@ -16,14 +17,13 @@ import {
   type TracedMessage,
   traceMessages,
 } from '#/engine/running/trace-oracle.fixture';
-import type { EntryOf, RequestRecord } from '#/engine/sim';
+import type { EntryOf } from '#/engine/sim';
 import {
   type Commit,
   findConflictingCommits,
   findConflictingLogs,
   findIncompleteLeader,
   findLostWrites,
-  findStaleRead,
   findTwoLeaders,
   type Leader,
 } from '../safety';
@@ -37,6 +37,7 @@ const DESIGNS: readonly Design[] = ['none', 'votes-for-any-log', 'reads-without-
 const ORDER = '(#\\d+|“no order”)';
 
 const cut = (link: string): Change => ({ type: 'cut', link });
+const setDelay = (value: number): Change => ({ type: 'set', slider: 'delay', value });
 
 /** A number waits for that many gaps. */
 function play(...steps: (Change | number)[]) {
@@ -52,9 +53,11 @@ const plays = [
   // Random play seldom has an outage that is longer than a strip, or a read just after an election.
   play(cut('S1-S3'), cut('S2-S3'), 24, { type: 'heal', link: 'S2-S3' }, 12),
   play(cut('S1-S2'), cut('S1-S3'), 8),
-  play({ type: 'set', slider: 'delay', value: 360 }, 1, { type: 'act', action: 'restart' }, 6),
+  play(setDelay(360), 1, { type: 'act', action: 'restart' }, 6),
   play(0.1, { type: 'crash', node: 'S1' }, 3),
   play({ type: 'set', slider: 'loss', value: 50 }, 40),
+  // Bob reads an order that timed out, and the next leader doesn't know yet that it is committed.
+  play(setDelay(560), 3.2, cut('S1-S2'), cut('S1-S3'), 0.5, { type: 'crash', node: 'S1' }, setDelay(460), 5),
 ];
 
 type LogEntry = OrderLog['entries'][number];
@@ -126,14 +129,18 @@ function createOracle({ trace }: RecordedRun) {
       };
     });
   const saved = calls.filter(({ invoked, answer }) => invoked.node === 'alice' && answer);
-  const losses = saved.flatMap((call) => {
+  const skips = saved.flatMap((call) => {
     const winner = leaders.find((win) => win.term > (call.leader?.term ?? 0) && !has(win, call.number));
     return winner ? { call, winner, event: Math.max(winner.event, call.completed.event) } : [];
   });
-  const findMissed = (call: (typeof calls)[number]) =>
-    call.invoked.node === 'bob' && call.answer
-      ? saved.findLast(({ completed, number }) => completed.id < call.invoked.id && number > call.value)
-      : undefined;
+  /** Finds the answer with the latest order that a read has missed: its “saved”, or else its first read. */
+  const findMissed = (call: (typeof calls)[number]) => {
+    if (call.invoked.node !== 'bob' || !call.answer) return undefined;
+    const later = calls.filter(
+      ({ answer, completed, value }) => answer && completed.id < call.invoked.id && value > call.value,
+    );
+    return greatest(later, ({ value, invoked }) => 2 * value + Number(invoked.node === 'alice'));
+  };
   const refusals = messages.filter((message) => {
     const request = triggers.get(message.sent.event);
     if (message.sent.kind !== 'Vote' || !request) return false;
@@ -155,7 +162,7 @@ function createOracle({ trace }: RecordedRun) {
   return {
     calls,
     saved,
-    losses,
+    skips,
     leaders,
     refusals,
     triggers,
@@ -175,7 +182,7 @@ const runs = plays.flatMap(({ runs: recorded }) =>
 function readOutcome(oracle: Oracle, { id, moment }: KeptOutcome) {
   const event = moment.view.index;
   const call = oracle.calls.find((other) => other.id === id) as Oracle['calls'][number];
-  const loss = oracle.losses.find((other) => other.call === call && other.event <= event);
+  const skip = oracle.skips.find((other) => other.call === call && other.event <= event);
   const askedIn = Math.max(
     0,
     ...call.requests.map(({ end, fate }) => (fate === 'delivered' ? (end?.event ?? 0) : 0)),
@@ -183,8 +190,8 @@ function readOutcome(oracle: Oracle, { id, moment }: KeptOutcome) {
   const wonTerm = Math.max(0, ...oracle.leaders.filter((win) => win.event < askedIn).map(({ term }) => term));
   return {
     call,
-    loss,
-    lostCount: oracle.losses.filter((other) => other.event === loss?.event).length,
+    skip,
+    batch: oracle.skips.filter((other) => other.event === skip?.event),
     missed: oracle.findMissed(call),
     log: oracle.getLog(call.answer?.sent.from ?? '', call.answer?.sent.event ?? 0),
     refusals: oracle.refusals.filter(
@@ -194,10 +201,10 @@ function readOutcome(oracle: Oracle, { id, moment }: KeptOutcome) {
 }
 
 function listTags(oracle: Oracle, outcome: KeptOutcome): string[] {
-  const { call, loss, lostCount, missed, log, refusals } = readOutcome(oracle, outcome);
-  if (loss) return lostCount >= 4 ? ['wrong', 'mass loss'] : ['wrong'];
+  const { call, skip, batch, missed, log, refusals } = readOutcome(oracle, outcome);
+  if (skip) return batch.length >= 4 && batch.at(-1) === skip ? ['wrong', 'mass skip'] : ['wrong'];
   if (missed)
-    return oracle.has(log, missed.number) && (call.leader?.term ?? 0) > (missed.leader?.term ?? 0)
+    return oracle.has(log, missed.value) && (call.leader?.term ?? 0) > (missed.leader?.term ?? 0)
       ? ['wrong', 'uncommitted']
       : ['wrong'];
   if (call.answer) return ['right'];
@@ -207,7 +214,7 @@ function listTags(oracle: Oracle, outcome: KeptOutcome): string[] {
 }
 
 function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
-  const { call, loss, missed, log, refusals } = readOutcome(oracle, outcome);
+  const { call, skip, missed, log, refusals } = readOutcome(oracle, outcome);
   const { triggers, has, getLog } = oracle;
   const { entries } = outcome.explain();
   const isShown = (message: TracedMessage | undefined) => message && entries.includes(message.sent);
@@ -221,7 +228,12 @@ function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
     confirmation.sent.id > call.invoked.id;
   const findAttempt = (node: string, term: string) =>
     call.attempts.find(({ leader }) => leader.node === node && leader.term === Number(term));
-  const vote = triggers.get(loss?.winner.event);
+  const isMissed = (client: string) => (node: string, number: string, term: string) =>
+    missed?.invoked.node === client &&
+    missed.value === Number(number) &&
+    missed.leader?.node === node &&
+    missed.leader.term === Number(term);
+  const vote = triggers.get(skip?.winner.event);
   const claim = (source: string, holds: (...groups: string[]) => unknown): Claim => [
     new RegExp(source),
     (...groups) => expect(holds(...groups)).toBeTruthy(),
@@ -252,13 +264,8 @@ function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
       (node) => isAnswerer(node) && confirmation?.sent.kind === 'request',
     ),
     claim(`told Bob ${ORDER}`, (order) => (Number(order.slice(1)) || 0) === call.value),
-    claim(
-      '(S\\d) had saved #(\\d+) in term (\\d+)',
-      (node, number, term) =>
-        missed?.number === Number(number) &&
-        missed.leader?.node === node &&
-        missed.leader.term === Number(term),
-    ),
+    claim('(S\\d) had saved #(\\d+) in term (\\d+)', isMissed('alice')),
+    claim('(S\\d) had shown Bob #(\\d+) in term (\\d+)', isMissed('bob')),
     claim(
       '(S\\d) still acted as leader of term (\\d+)',
       (node, term) => isAnswerer(node, Number(term)) && Number(term) < (missed?.leader?.term ?? 0),
@@ -267,12 +274,12 @@ function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
       '(S\\d) had it, but hadn’t committed its no-op of term (\\d+) yet',
       (node, term) =>
         isAnswerer(node, Number(term)) &&
-        has(log, missed?.number ?? 0) &&
+        has(log, missed?.value ?? 0) &&
         (log?.commitIndex ?? 0) < (call.leader?.whole.length ?? 0),
     ),
     claim(
       '(S\\d) led term (\\d+) without it',
-      (node, term) => isAnswerer(node, Number(term)) && !has(log, missed?.number ?? 0),
+      (node, term) => isAnswerer(node, Number(term)) && !has(log, missed?.value ?? 0),
     ),
     claim(
       '(S\\d) had the saved #(\\d+), but voted for (S\\d)',
@@ -284,12 +291,16 @@ function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
         has(getLog(voter, vote.sent.event), call.number),
     ),
     claim(
-      'So (S\\d) won term (\\d+) without #(\\d+) in its log',
-      (node, term, number) =>
-        loss?.winner.node === node &&
-        loss.winner.term === Number(term) &&
-        Number(number) === call.number &&
-        !has(loss.winner, call.number),
+      'So (S\\d) won term (\\d+) without that order',
+      (node, term) =>
+        skip?.winner.node === node && skip.winner.term === Number(term) && !has(skip.winner, call.number),
+    ),
+    claim(
+      'It is still on disk at (S\\d(?: and S\\d)?), so it may come back',
+      (nodes) =>
+        ['S1', 'S2', 'S3']
+          .filter((node) => has(getLog(node, outcome.moment.view.index), call.number))
+          .join(' and ') === nodes,
     ),
     claim(
       'No server led when (Alice|Bob) asked',
@@ -321,8 +332,43 @@ function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
   ];
 }
 
+type TracedCall = Oracle['calls'][number];
+
+/**
+ * Asks the full checker about all orders and some reads. Trace positions are its times, so that there are no ties.
+ * @param isOrdered A register lets an order that timed out take effect after a later one, but a log doesn't. So each
+ * order that a client has heard of becomes a compare-and-set of the one before, and the others are left out.
+ */
+function checkReads({ calls }: Oracle, reads: readonly TracedCall[], isOrdered: boolean) {
+  const heard = new Set(calls.flatMap(({ answer, value }) => (answer ? value : [])));
+  const writes = calls.filter(
+    ({ invoked, number }) => invoked.f === 'write' && (!isOrdered || heard.has(number)),
+  );
+  const toOperation = ({ id, invoked, completed, answer }: TracedCall) =>
+    ({
+      process: id,
+      start: invoked.id,
+      end: answer ? completed.id : null,
+      outcome: answer ? 'ok' : 'unknown',
+    }) as const;
+  const operations: HistoryOperation[] = [
+    ...writes.map((call, index) =>
+      isOrdered
+        ? {
+            ...toOperation(call),
+            type: 'cas',
+            value: [writes[index - 1]?.number ?? 0, call.number],
+            ...(call.answer && { result: true }),
+          }
+        : { ...toOperation(call), type: 'write', value: call.number },
+    ),
+    ...reads.map((call) => ({ ...toOperation(call), type: 'read', value: call.value })),
+  ];
+  return checkHistory({ name: 'orders', initial: 0, operations }, 'cas-register', 'linearizable').verdict;
+}
+
 describe('the judge of orders', () => {
-  it('finds exactly the lost orders and stale reads that Raft’s safety checks find, and none in Raft', () => {
+  it('finds exactly the skipped orders that Leader Completeness finds, and no harm in Raft', () => {
     const harms = new Set<string>();
     for (const { oracle, row, ...run } of runs) {
       const wrong = new Set(
@@ -333,11 +379,11 @@ describe('the judge of orders', () => {
         value: { term, base: 0, terms: whole.map((entry) => entry.term) },
       })) as unknown as Leader[];
       expect(findTwoLeaders(leaders)).toBeNull();
-      const lost = oracle.saved.filter(({ number, leader }) => {
+      const skipped = oracle.saved.filter(({ number, leader }) => {
         const entry = oracle.logs
           .find((log) => log.node === leader?.node && oracle.has(log, number))
           ?.whole.at(-1);
-        // Two leaders may each have appended the order. A log with the other one's entry hasn't lost it.
+        // Two leaders may each have appended the order. A log with the other one's entry hasn't skipped it.
         const others = leaders.filter((_, index) =>
           oracle.leaders[index]?.whole.every(
             ({ order, isNoOp, term }) => isNoOp || order !== number || term === entry?.term,
@@ -348,38 +394,19 @@ describe('the judge of orders', () => {
         ]);
       });
       // An order that is leaving the strip may have no outcome of its own. The next test checks the total.
-      const recent = oracle.losses.filter(({ call, winner }) => winner.at - call.invoked.at < 15_000_000);
-      expect(oracle.losses.map(({ call }) => call.id)).toEqual(lost.map(({ id }) => id));
+      const recent = oracle.skips.filter(({ call, winner }) => winner.at - call.invoked.at < 15_000_000);
+      expect(oracle.skips.map(({ call }) => call.id)).toEqual(skipped.map(({ id }) => id));
       expect(recent.map(({ call }) => call.id).filter((id) => !wrong.has(id))).toEqual([]);
-      const toRecord = ({ number, invoked, completed }: Oracle['calls'][number]) =>
-        ({
-          f: invoked.f,
-          value: number,
-          outcome: completed.outcome,
-          observation: completed.observation,
-          startedAt: invoked.at,
-          endedAt: completed.at,
-        }) as RequestRecord;
-      const writes = oracle.calls.filter(({ invoked }) => invoked.f === 'write').map(toRecord);
-      // An order that has timed out precedes nothing for the spec, but it is still older than a saved one.
-      const stale = oracle.calls.filter((call) => {
-        const settled = writes.map((write) =>
-          write.value === call.value
-            ? ({ ...write, outcome: 'ok', endedAt: write.startedAt } as const)
-            : write,
-        );
-        return call.invoked.f === 'read' && findStaleRead([...settled, toRecord(call)]);
-      });
-      expect([...wrong].filter((id) => !lost.some((call) => call.id === id)).sort()).toEqual(
-        stale.map(({ id }) => id).sort(),
-      );
-      if (lost.length > 0) harms.add(`${row} lost`);
-      if (stale.length > 0) harms.add(`${row} stale`);
+      expect(
+        [...wrong].filter((id) => id.startsWith('alice') && !skipped.some((call) => call.id === id)),
+      ).toEqual([]);
+      if (skipped.length > 0) harms.add(`${row} skipped`);
+      if (oracle.stale.length > 0) harms.add(`${row} stale`);
     }
-    expect([...harms].sort()).toEqual(['1 lost', '1 stale', '2 stale']);
+    expect([...harms].sort()).toEqual(['1 skipped', '1 stale', '2 stale']);
   });
 
-  it('finds every write that the spec finds erased, and loses orders only where commits conflict', () => {
+  it('finds every write that the spec finds erased, and skips orders only where commits conflict', () => {
     const toEntry = (entry: LogEntry) => ({
       ...entry,
       call: entry.isNoOp ? null : entry.order,
@@ -387,8 +414,9 @@ describe('the judge of orders', () => {
       value: entry.order,
     });
     for (const { oracle, row } of runs) {
-      const { logs, saved, losses, getLog } = oracle;
-      const effects = logs.map(({ node, whole }) => ({ name: 'log', node, value: whole.map(toEntry) }));
+      const { logs, saved, skips, getLog } = oracle;
+      const distinct = [...new Map(logs.map((log) => [log.whole, log])).values()];
+      const effects = distinct.map(({ node, whole }) => ({ name: 'log', node, value: whole.map(toEntry) }));
       const nodes = ['S1', 'S2', 'S3'].map((id) => ({
         role: 'server',
         durable: { log: getLog(id, Infinity)?.whole.map(toEntry) },
@@ -397,40 +425,42 @@ describe('the judge of orders', () => {
       const snapshot = { effects, requests, view: { nodes, messages: [] } } as unknown as RunSnapshot;
       expect(findConflictingLogs(snapshot)).toBeNull();
       // The judge also counts an order that a leader lacked, even if some disk still has it at the end.
-      expect(losses.map(({ call }) => call.number)).toEqual(
+      expect(skips.map(({ call }) => call.number)).toEqual(
         expect.arrayContaining(findLostWrites(snapshot).map(({ id }) => id)),
       );
-      const commits = logs.flatMap(({ whole, commitIndex }) =>
-        whole.slice(0, commitIndex).map((entry) => ({ value: { entry: toEntry(entry) } })),
-      );
+      const committed = new Set(logs.flatMap(({ whole, commitIndex }) => whole.slice(0, commitIndex)));
+      const commits = [...committed].map((entry) => ({ value: { entry: toEntry(entry) } }));
       const hasConflict = findConflictingCommits(commits as unknown as Commit[]).length > 0;
-      if (losses.length > 0 || row !== 1) expect(hasConflict).toBe(losses.length > 0);
+      if (skips.length > 0 || row !== 1) expect(hasConflict).toBe(skips.length > 0);
     }
   });
 
-  it('calls a read stale if it shows less than an earlier read did', () => {
-    for (const { oracle, row } of runs) {
+  it('calls exactly those reads stale that the linearizability checker rejects in the whole history', () => {
+    for (const { oracle, ...run } of runs) {
+      const wrong = new Set(
+        listFinalOutcomes(run).flatMap(({ id, status }) => (status === 'wrong' ? id : [])),
+      );
       const reads = oracle.calls.filter(({ invoked, answer }) => invoked.f === 'read' && answer);
-      const older = reads.filter((read, index) =>
-        reads.slice(0, index).some(({ value }) => value > read.value),
-      );
-      expect(older.filter((read) => !oracle.stale.includes(read)).map(({ id }) => `${row} ${id}`)).toEqual(
-        [],
-      );
+      const fresh = reads.filter(({ id }) => !wrong.has(id));
+      expect([checkReads(oracle, fresh, false), checkReads(oracle, fresh, true)]).toEqual(['ok', 'ok']);
+      for (const read of reads.filter(({ id }) => wrong.has(id))) {
+        const earlier = fresh.filter(({ number }) => number < read.number);
+        expect(checkReads(oracle, [...earlier, read], true), read.id).toBe('violated');
+      }
     }
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
     const seen = new Set<string>();
-    const known = new Set(['mass loss', 'uncommitted', 'refused']);
+    const known = new Set(['mass skip', 'uncommitted', 'refused']);
     for (const { oracle, outcomes } of runs)
       for (const outcome of outcomes.keys()) {
         const tags = listTags(oracle, outcome);
         expect([outcome.status, outcome.listTags()]).toEqual([tags[0], tags]);
         const { index } = outcome.moment.view;
-        const { lostCount, staleCount, timeoutCount } = outcome.moment.facts as OrderFacts;
-        expect([lostCount, staleCount, timeoutCount]).toEqual([
-          oracle.losses.filter(({ event }) => event <= index).length,
+        const { skippedCount, staleCount, timeoutCount } = outcome.moment.facts as OrderFacts;
+        expect([skippedCount, staleCount, timeoutCount]).toEqual([
+          oracle.skips.filter(({ event }) => event <= index).length,
           oracle.stale.filter(({ completed }) => completed.event <= index).length,
           oracle.calls.filter(({ completed }) => completed.event <= index && completed.outcome !== 'ok')
             .length,

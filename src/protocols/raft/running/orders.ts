@@ -106,7 +106,7 @@ export const orders: RunningSystem<OrderFacts, OrderTag> = {
     { label: 'Alice', nodes: ['alice'] },
     { label: 'Bob', nodes: ['bob'] },
   ],
-  statusNames: { right: 'fine', error: 'no answer', unknown: 'maybe saved', wrong: 'lost or stale' },
+  statusNames: { right: 'fine', error: 'no answer', unknown: 'maybe saved', wrong: 'skipped or stale' },
   gapUs: second,
   recentCount: 5,
   getRequests: (index) =>
@@ -120,7 +120,10 @@ export const orders: RunningSystem<OrderFacts, OrderTag> = {
     restart: { label: 'Restart the leader after “saved”', requests: [], react: restartAfterSaving },
   },
   gauges: {
-    harm: { isTotal: true, read: ({ lostCount, staleCount }) => readCount(lostCount + staleCount, 'failed') },
+    harm: {
+      isTotal: true,
+      read: ({ skippedCount, staleCount }) => readCount(skippedCount + staleCount, 'failed'),
+    },
     unanswered: { isTotal: true, read: ({ timeoutCount }) => readCount(timeoutCount, 'waiting') },
   },
   sliders: {
