@@ -33,7 +33,7 @@ const elections = createElections(3);
 const fiveServers = createElections(5);
 const CLIENT_DELAY_US = 10_000;
 /** In the last, a winner restarts and votes for its rival, which is rare. */
-const SEEDS = [...range(150), 262];
+const SEEDS = [...range(150), 303];
 const SIZES = [
   { servers: ['S1', 'S2', 'S3'], majority: 2, system: elections, seeds: SEEDS },
   {
@@ -548,6 +548,42 @@ it('shows the vote that Raft keeps, beside the term that another design loses', 
   const { session } = playForgottenVote(elections, ['S2-S3']);
   const statuses = session.runs.map(({ outcomes }) => outcomes.find(({ id }) => id === 'term/2')?.status);
   expect(statuses).toEqual(['right', 'wrong', 'wrong']);
+});
+
+it('elects two leaders by a forgotten vote at the first try, after any faults and their repair', () => {
+  for (const seed of range(60)) {
+    const session = new Session(elections, [{ params: { mutant: 'forgets-vote' } }]);
+    const [run] = session.runs as [EndlessRun];
+    const { drawChange, drawWaitUs } = createChangeSource(elections, seed);
+    for (const _ of range(seed % 12)) {
+      session.apply(drawChange());
+      session.advance(session.nowUs + drawWaitUs());
+    }
+    session.apply({ type: 'repair' });
+    const listFollowers = () => {
+      const [leader, ...others] = getFacts(run).leaders;
+      const { nodes } = run.getMoment().view;
+      return nodes.filter((node) => {
+        const state = getNodeState<ServerState>(node);
+        return others.length === 0 && state?.role === 'follower' && state.currentTerm === leader?.term;
+      });
+    };
+    // Two leaders of one term stay until another election, and a learner has then met the goal.
+    while (listFollowers().length < 2 && getFacts(run).doubleTermCount === 0)
+      session.advance(session.nowUs + second / 10);
+    if (listFollowers().length < 2) continue;
+    const fromUs = session.nowUs;
+    session.apply({
+      type: 'cut',
+      link: listFollowers()
+        .map(({ id }) => id)
+        .join('-'),
+    });
+    session.apply({ type: 'act', action: 'restart' });
+    session.advance(fromUs + 4 * second);
+    const tags = run.outcomes.flatMap((outcome) => (outcome.startUs >= fromUs ? outcome.listTags() : []));
+    expect(tags, `seed ${seed}`).toContain('forgotten vote');
+  }
 });
 
 it('shows no harm for two leaders of different terms', () => {

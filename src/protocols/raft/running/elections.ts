@@ -25,15 +25,21 @@ const CLIENT_DELAY_US = 10 * ms;
 const DEFAULT_DELAY_MS = 150;
 /** The first election is over by then. */
 const FIRST_REQUEST = 2;
-/**
- * Of three, S1, S2 and S3 first draw 1,005, 1,241 and 1,650 ms, and S1 then a long timeout. So S1 wins term 1, and after
- * its restart S2 asks first, and S3 too late for a split vote. Of five, S1 is the only leader of term 1 in every design.
- */
+/** Longer than the longest election timeout and any round trip that lets Alice get an answer. */
+const HEAD_START_MS = 4000;
+/** With these, S1 is the only leader of term 1 in every design. Of three, the servers first draw 1,005, 1,241 and 1,650 ms. */
 const SEEDS: Readonly<Record<ServerCount, number>> = { 3: 870, 5: 337 };
 
 const reboot = (node: string): Command[] => [
   { verb: 'crash', node: nodeId(node), disk: 'kept' },
   { verb: 'restart', node: nodeId(node) },
+];
+
+/** Restarts a leader with one long election timeout, so that a follower asks for votes first, whatever it has drawn. */
+const rebootLeader = (node: string): Command[] => [
+  { verb: 'set', param: 'electionMinUs', value: HEAD_START_MS * ms },
+  ...reboot(node),
+  { verb: 'set', param: 'electionMinUs', value: TIMEOUT_MS * ms },
 ];
 
 const isVoteGiven = (entry: Entry): boolean =>
@@ -111,7 +117,7 @@ export function createElections(serverCount: ServerCount): RunningSystem<Electio
       restart: {
         label: 'Restart the leader, then the next voter',
         requests: [],
-        getCommands: ({ leaders }) => leaders.flatMap(({ node }) => reboot(node)),
+        getCommands: ({ leaders }) => leaders.flatMap(({ node }) => rebootLeader(node)),
         react: (entry) => (isVoteGiven(entry) ? reboot(entry.node ?? '') : []),
       },
     },
