@@ -51,7 +51,7 @@ export default definePlayground({
     {
       id: 'kept-by-asking-both',
       text: 'Make “Wait for one” lose a saved order that “Ask both” keeps.',
-      hint: 'Crash one replica, and let it miss four orders. Then crash the other two databases, wait a moment, and restart the first.',
+      hint: 'Crash a replica, and let it miss four orders. Crash both other databases, wait, and restart the replica.',
       conclusion: '“Ask both” kept it, but can’t sell while only one database answers.',
       needs: [
         { row: 'twice', tag: 'protected' },

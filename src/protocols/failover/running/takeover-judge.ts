@@ -22,15 +22,19 @@ import {
 
 /**
  * `stalled`: it was rejected while the primary was running, and had answered that it waits for a replica.
- * `protected`: the only replica that answered lacked it, and wasn't promoted.
+ * `protected`: the only replica that answered lacked it, and wasn't promoted. Only for orders in the stage's table.
  */
 export type TakeoverTag = Status | 'stalled' | 'protected';
+
+type ShownState = 'saved' | 'lost' | 'waiting' | 'rejected';
 
 export interface TakeoverFacts {
   /** The database that took over last. */
   readonly primary: string;
   /** Oldest first: the latest confirmed orders, and the next ones that are waiting. */
-  readonly orders: readonly { readonly id: number; readonly state: 'saved' | 'lost' | 'waiting' }[];
+  readonly orders: readonly { readonly id: number; readonly state: ShownState }[];
+  /** The orders of the latest event with outcomes, oldest first. The table can't show all of them. */
+  readonly decided: { readonly state: ShownState; readonly ids: readonly number[] };
   readonly waitingCount: number;
   readonly lostCount: number;
 }
@@ -65,8 +69,8 @@ function cutSpan(span: Span, log: Version): Span {
 
 const countOrders = (spans: readonly Span[]) => sum(spans, ({ after, length }) => length - after);
 
-function getShownState({ state, confirmation }: TrackedOrder) {
-  if (state === 'lost') return state;
+function getShownState({ state, confirmation }: TrackedOrder): ShownState {
+  if (state === 'lost' || state === 'rejected') return state;
   return confirmation ? 'saved' : 'waiting';
 }
 
@@ -94,8 +98,13 @@ export function createTakeoverJudge(
   let check: Check | undefined;
   let promotion: Check | undefined;
   let lostCount = 0;
+  let event = 0;
+  let decidedEvent = 0;
+  let decided: TakeoverFacts['decided'] = { state: 'saved', ids: [] };
 
   const getLog = (node: string) => logs[node] ?? FIRST_LOG;
+  const listShown = () =>
+    [...confirmed.slice(-SHOWN_ORDERS), ...pending.slice(0, SHOWN_WAITING)].slice(-SHOWN_ORDERS);
   const listMissing = (log: Version) =>
     confirmed.filter(
       ({ state, confirmation }) => state !== 'lost' && confirmation && !contains(log, confirmation.receipt),
@@ -110,6 +119,14 @@ export function createTakeoverJudge(
       tags.push('stalled');
     if (state === 'protected') tags.push('protected');
     order.state = state;
+    // A protected order is in the table. All other orders of one event share their state.
+    if (state !== 'protected') {
+      decided = {
+        state: getShownState(order),
+        ids: [...(decidedEvent === event ? decided.ids : []), order.id],
+      };
+      decidedEvent = event;
+    }
     // The end gives the customer's wait. But a loss that has left the strip is shown at its end, so that must be now.
     const endUs = nowUs - startUs < KEPT_GAPS * GAP_US ? (order.confirmation?.at ?? nowUs) : nowUs;
     report({
@@ -149,7 +166,8 @@ export function createTakeoverJudge(
     if (answer) {
       const ended = endCheck('one answer', answer.from, nowUs);
       for (const order of listMissing(getLog(answer.from)))
-        if (order.state !== 'protected') decide(order, { state: 'protected', check: ended }, nowUs);
+        if (order.state !== 'protected' && listShown().includes(order))
+          decide(order, { state: 'protected', check: ended }, nowUs);
     } else if (probes) endCheck('no answer', undefined, nowUs);
     probes = [];
   }
@@ -265,6 +283,7 @@ export function createTakeoverJudge(
 
   return {
     onEntry(entry: Entry) {
+      event = entry.event;
       if (entry.type === 'invoked') onInvoked(entry);
       else if (entry.type === 'sent') onSent(entry);
       else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
@@ -274,9 +293,8 @@ export function createTakeoverJudge(
     },
     getFacts: () => ({
       primary: current.primary,
-      orders: [...confirmed.slice(-SHOWN_ORDERS), ...pending.slice(0, SHOWN_WAITING)]
-        .slice(-SHOWN_ORDERS)
-        .map((order) => ({ id: order.id, state: getShownState(order) })),
+      orders: listShown().map((order) => ({ id: order.id, state: getShownState(order) })),
+      decided,
       waitingCount: pending.length,
       lostCount,
     }),

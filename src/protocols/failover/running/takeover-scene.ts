@@ -4,7 +4,7 @@ import type { Mark, NodePlace, Point, SceneRun } from '#/engine/contracts';
 import { asMessage, getNodeDisk, getRoleNodes } from '#/engine/contracts/selectors';
 import type { RunningSystem } from '#/engine/running/running-system';
 import type { NodeView } from '#/engine/sim';
-import { FIRST_LOG, type TakeoverDisk, type TakeoverMessages } from './roles';
+import { FIRST_LOG, SHOWN_ORDERS, type TakeoverDisk, type TakeoverMessages } from './roles';
 import type { TakeoverFacts } from './takeover-judge';
 
 const TABLE_X = 254;
@@ -94,6 +94,29 @@ function drawShop({ orders, waitingCount }: TakeoverFacts, run: SceneRun): Mark[
   ];
 }
 
+const DECIDED_TONES = { saved: 'ok', lost: 'failed', waiting: 'waiting', rejected: 'waiting' } as const;
+
+/** Names the orders that an explanation can be about, and that have no cell in the shop's row. */
+function drawDecided({ orders, decided }: TakeoverFacts): Mark[] {
+  const ids = decided.ids.filter(
+    (id) => !orders.some((order) => order.id === id && order.state !== 'waiting'),
+  );
+  const [first, last] = [ids[0], ids.at(-1)];
+  if (first === undefined || last === undefined) return [];
+  const span = first === last ? `#${first}` : `#${first}–${last}`;
+  const count = last - first + 1 > ids.length ? `${ids.length} of ` : '';
+  return [
+    {
+      type: 'text',
+      at: [TABLE_X + SHOWN_ORDERS * CELL_WIDTH - 2, SHOP_ROW_Y + 24],
+      align: 'end',
+      size: 14,
+      text: `${count}${span} ${decided.state}`,
+      tone: DECIDED_TONES[decided.state],
+    },
+  ];
+}
+
 const placeDatabase = (at: Point): NodePlace => ({ at, shape: 'database', size: [48, 38] });
 
 export const takeoverScene: RunningSystem<TakeoverFacts>['scene'] = {
@@ -107,6 +130,7 @@ export const takeoverScene: RunningSystem<TakeoverFacts>['scene'] = {
   draw: (facts, run) => [
     drawHeading('Shop heard “saved”', SHOP_ROW_Y),
     ...drawShop(facts, run),
+    ...drawDecided(facts),
     drawHeading('Who has the order', DATABASE_ROW_Y),
     ...getRoleNodes(run.view, 'database').flatMap((database, row) => drawDatabase(facts, run, database, row)),
   ],

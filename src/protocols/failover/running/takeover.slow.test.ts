@@ -1,6 +1,6 @@
 import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import type { RunSnapshot } from '#/engine/contracts';
+import type { RunSnapshot, SceneRun } from '#/engine/contracts';
 import { getNodeDisk, getRoleNodes } from '#/engine/contracts/selectors';
 import type { EndlessRun, KeptOutcome } from '#/engine/running/endless-run';
 import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
@@ -235,7 +235,7 @@ function readOutcome(run: ReturnType<typeof readRun>, outcome: KeptOutcome, row:
   const waitingIds = range(1, invoked.length + 1).filter(
     (other) => run.placed.has(other) && !savedIds.includes(other),
   );
-  const facts: TakeoverFacts = {
+  const facts: Omit<TakeoverFacts, 'decided'> = {
     primary: failovers.at(-1)?.node ?? 'A',
     orders: [
       ...savedIds.map((other) => ({ id: other, state: lostIds.includes(other) ? 'lost' : 'saved' }) as const),
@@ -313,7 +313,8 @@ describe('the judge of takeovers', () => {
       const history = readRun(run);
       for (const outcome of run.outcomes.keys()) {
         const { tags, claims, facts, confirmedAt } = readOutcome(history, outcome, run.row);
-        expect([outcome.status, outcome.listTags(), outcome.moment.facts]).toEqual([tags[0], tags, facts]);
+        const { decided: _, ...shown } = outcome.moment.facts as TakeoverFacts;
+        expect([outcome.status, outcome.listTags(), shown]).toEqual([tags[0], tags, facts]);
         if (outcome.node) expect(outcome.endUs).toBe(confirmedAt ?? outcome.moment.view.at);
         checkClaims(outcome.explain().text.replaceAll(`#${toId(outcome)}`, '#ID'), claims, seen);
         for (const database of getRoleNodes(outcome.moment.view, 'database')) {
@@ -327,6 +328,53 @@ describe('the judge of takeovers', () => {
     }
     expect([...known].filter((source) => !seen.has(source))).toEqual([]);
   });
+});
+
+/** Reads the orders off an outcome's stage: the table's cells, and the line below the shop's row. */
+function readStage({ moment: { facts, view } }: KeptOutcome) {
+  const marks = takeover.scene.draw(
+    facts as TakeoverFacts,
+    { view, at: () => [0, 0] } as unknown as SceneRun,
+  );
+  const line = marks
+    .flatMap((mark) => (mark.type === 'text' ? mark.text : []))
+    .find((text) => text.includes('#'));
+  const [, count, first, last = first, state] = line?.match(/^(?:(\d+) of )?#(\d+)(?:–(\d+))? (\w+)$/) ?? [];
+  const ids = range(Number(first), Number(last) + 1);
+  const cells = marks.flatMap((mark) => (mark.type === 'token' ? (mark.alt ?? []) : []));
+  return { cells, ids, state, count: Number(count ?? ids.length) };
+}
+
+it('shows each outcome’s order on the stage of its moment, and names no order in a false state', () => {
+  const states = { right: 'saved', unknown: 'waiting', error: 'rejected', wrong: 'lost', unsynced: '' };
+  const named = new Set<string | undefined>();
+  for (const run of runs) {
+    const { receipts, placed, failovers } = readRun(run);
+    for (const outcome of run.outcomes.keys()) {
+      const isPast = ({ event }: { event: number }) => event <= outcome.moment.view.index;
+      const getState = (id: number) => {
+        if (!placed.has(id)) return 'rejected';
+        if (failovers.some((failover) => isPast(failover) && failover.ids.includes(id))) return 'lost';
+        return receipts.some((write) => isPast(write) && (write.value as Receipt).id === id)
+          ? 'saved'
+          : 'waiting';
+      };
+      const { cells, ids, state, count } = readStage(outcome);
+      const id = toId(outcome);
+      const { text } = outcome.explain();
+      expect(ids.filter((other) => getState(other) === state).length, text).toBeGreaterThanOrEqual(count);
+      if (!cells.includes(`Order ${id}: ${states[outcome.status]}`)) {
+        expect([state, ids.includes(id)], text).toEqual([states[outcome.status], true]);
+        named.add(state);
+      }
+      const holders = text.match(/so (.) and (.) kept the order/)?.slice(1);
+      if (holders)
+        expect(cells.filter((cell) => cell.endsWith(`has order ${id}`)).map(([node]) => node)).toEqual(
+          holders,
+        );
+    }
+  }
+  expect([...named].sort()).toEqual(['lost', 'rejected', 'saved', 'waiting']);
 });
 
 it('rejects no order at the longest copy delay, even if only C stores the copies', () => {
