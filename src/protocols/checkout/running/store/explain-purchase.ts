@@ -3,12 +3,16 @@
 import type { Explanation } from '#/engine/running/running-system';
 import type { EntryOf, Micros } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
+import { second } from '#/engine/units';
 import { describeDrop, type Flight } from '../explain-order';
 import type { ParcelParams } from '../roles';
 import { BACKGROUND_TIMEOUT_US, LIMITS, type StoreMessages } from './roles';
 
 /** `dashboard`: the team watches the errors. With `metrics`, it also checks each order. */
 export type StoreParams = ParcelParams & { readonly dashboard: boolean };
+
+/** With each new order, the check flags those that were paid this long ago, and have no parcel. */
+export const DEADLINE_US = 3 * second;
 
 export type PurchaseState = 'unreached' | 'rejected' | 'unpaid' | 'waiting' | 'lost' | 'doubled' | 'shipped';
 
@@ -33,6 +37,8 @@ export interface TrackedPurchase {
   crashedAt?: Micros;
   flaggedAt?: Micros;
   state?: PurchaseState;
+  /** `wrong` is final, so its outcome can't tell of a later flag. */
+  isReportedWrong?: boolean;
 }
 
 type LaneMark = Explanation['marks'][number];
@@ -116,6 +122,16 @@ function describeAlerts(
   return params.dashboard && state === 'lost' ? 'The dashboard counted no error for it.' : undefined;
 }
 
+/** Says why the stage of a lost order shows no flag for it. */
+function describePendingCheck(
+  { flaggedAt }: TrackedPurchase,
+  state: PurchaseState,
+  params: StoreParams,
+): string | undefined {
+  if (!params.metrics || state !== 'lost' || flaggedAt !== undefined) return undefined;
+  return `The check will flag it after waiting ${formatDuration(DEADLINE_US)} for a parcel.`;
+}
+
 function listMarks(purchase: TrackedPurchase): LaneMark[] {
   const { chargedAt, shippedAt, crashedAt, flaggedAt } = purchase;
   const marks = chargedAt.map(
@@ -137,7 +153,7 @@ export function explainPurchase(
   state: PurchaseState,
   params: StoreParams,
 ): () => Explanation {
-  const text = [describeCause, describeResult, describeAlerts]
+  const text = [describeCause, describeResult, describeAlerts, describePendingCheck]
     .flatMap((describe) => describe(purchase, state, params) ?? [])
     .join(' ');
   const marks = listMarks(purchase);

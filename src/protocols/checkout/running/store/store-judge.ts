@@ -4,11 +4,11 @@ import { asMessage } from '#/engine/contracts/selectors';
 import { getMessageKey } from '#/engine/running/message-key';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
-import { second } from '#/engine/units';
 import { getOrderNumber } from '../../customer';
 import type { Order } from '../../types';
 import { describeDrop, type Flight } from '../explain-order';
 import {
+  DEADLINE_US,
   explainPurchase,
   getErrorReason,
   hasArrived,
@@ -26,7 +26,7 @@ import type { StoreMessages } from './roles';
  * `repeated`: it is right, and Payments got its charge more than once.
  * `no-sales`: it is at least the fifth error in a row for an order without a charge, with no charge in between.
  * `unnoticed`: it is lost, and its customer saw no error.
- * `caught` and `late`: the check has flagged it, and it is lost, or right.
+ * `caught` and `late`: the check had flagged it by the time of its outcome, and it is lost, or right.
  */
 export type StoreTag =
   | Status
@@ -58,10 +58,6 @@ export interface StoreFacts {
   readonly overdueCount: number;
 }
 
-type Details = { readonly tags: readonly StoreTag[] } & Pick<Outcome, 'explain'>;
-
-/** With each new order, the check flags those that were paid this long ago, and have no parcel. */
-const DEADLINE_US = 3 * second;
 const NO_SALES_STREAK = 5;
 /** More than can be under way at once. */
 const RECENT_CALLS = 2;
@@ -129,8 +125,6 @@ export function createStoreJudge(
 ): RunningJudge<StoreFacts> {
   const purchases = new Map<number, TrackedPurchase>();
   const flights = new Map<string, { readonly flight: Flight; readonly purchase: TrackedPurchase }>();
-  /** `wrong` is final, so a later flag changes a lost order's details instead of reporting it again. */
-  const lossDetails = new WeakMap<TrackedPurchase, Details>();
   /** The latest message that arrived, which a reply in the same event is for. */
   let delivered: Flight | undefined;
   let streak = 0;
@@ -150,23 +144,18 @@ export function createStoreJudge(
   const isUnchecked = ({ chargedAt, shippedAt, flaggedAt }: TrackedPurchase) =>
     params.metrics && chargedAt.length > 0 && shippedAt === undefined && flaggedAt === undefined;
 
-  const getDetails = (purchase: TrackedPurchase, state: PurchaseState): Details => ({
-    tags: listTags(purchase, state, streak),
-    explain: explainPurchase(purchase, state, params),
-  });
-
   function decide(purchase: TrackedPurchase, state: PurchaseState, nowUs: Micros): void {
     const { op: id, node, at: startUs } = purchase.invoked;
-    const details = getDetails(purchase, state);
-    if (state === 'lost') lossDetails.set(purchase, details);
+    const tags = listTags(purchase, state, streak);
+    purchase.isReportedWrong = STATUSES[state] === 'wrong';
     report({
       id,
       node,
       startUs,
       endUs: nowUs,
       status: STATUSES[state],
-      listTags: () => details.tags,
-      explain: () => details.explain(),
+      listTags: () => tags,
+      explain: explainPurchase(purchase, state, params),
     });
   }
 
@@ -262,9 +251,7 @@ export function createStoreJudge(
         purchase.flaggedAt = invoked.at;
         flaggedCount++;
         counts.overdueCount++;
-        const details = lossDetails.get(purchase);
-        if (details) Object.assign(details, getDetails(purchase, 'lost'));
-        else if (state) decide(purchase, state, invoked.at);
+        if (state && !purchase.isReportedWrong) decide(purchase, state, invoked.at);
       }
       if (state && state !== 'waiting' && !isHeld && !isUnchecked(purchase)) purchases.delete(number);
     }

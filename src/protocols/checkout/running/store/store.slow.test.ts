@@ -222,6 +222,10 @@ function listClaims(order: OracleOrder, orders: readonly OracleOrder[], outcome:
       '(?:The|but the) check flagged the order ([\\d.]+ s) after the payment',
       (wait) => order.isFlagged && formatDuration((order.flag?.at ?? 0) - (payments[0]?.at ?? 0)) === wait,
     ),
+    claim(
+      'The check will flag it after waiting 3 s for a parcel',
+      () => order.flag && !order.isFlagged && !lamp,
+    ),
     claim('The customer saw no error', () => !order.failure),
     claim('Before that, the customer saw an error', () => lamp && error && error.sent.id < lamp.id),
     claim('The dashboard counted no error for it', () => !order.failure),
@@ -311,6 +315,14 @@ describe('the judge of the store', () => {
     expect(caught?.moment.facts).toMatchObject({ overdueCount: 1 });
   });
 
+  it('explains nothing that happened after the moment on an outcome’s stage', () => {
+    for (const [outcome, firstText] of runs.flatMap(({ outcomes }) => [...outcomes])) {
+      const { text, marks } = outcome.explain();
+      expect(text).toBe(firstText);
+      expect(marks.filter(({ at }) => at > outcome.moment.view.at)).toEqual([]);
+    }
+  });
+
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
     const seen = new Set<string>();
     const known = new Set([
@@ -324,15 +336,10 @@ describe('the judge of the store', () => {
     ]);
     for (const run of runs) {
       const readOrders = createOracle(run);
-      const finalOrders = readOrders(Infinity);
       for (const outcome of run.outcomes.keys()) {
         const orders = readOrders(outcome.moment.view.index);
         const index = toNumber(outcome.id) - 1;
-        const decided = orders[index] as OracleOrder;
-        // A lost order's outcome also tells of a later flag.
-        const order = decided.isLost
-          ? { ...decided, isFlagged: Boolean(finalOrders[index]?.isFlagged) }
-          : decided;
+        const order = orders[index] as OracleOrder;
         const tags = listTags(order, orders);
         expect([outcome.status, outcome.listTags()]).toEqual([tags[0], tags]);
         const count = (holds: (other: OracleOrder) => unknown) => orders.filter(holds).length;
