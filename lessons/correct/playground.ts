@@ -34,23 +34,23 @@ export default definePlayground({
   goals: [
     {
       id: 'correct-but-useless',
-      text: 'Make five customers in a row see an error, without breaking a property for them.',
-      hint: '“Never charged twice” and “every paid order ships” are both about charges. Crash Payments.',
+      text: 'Make five orders in a row fail, with no property broken for any of them.',
+      hint: 'Crash Payments. “Never charged twice” and “every paid order ships” are both about charges.',
       conclusion: 'An order without a charge breaks neither property. So keep your error alerts too.',
       needs: [{ row: 'check', tag: 'no-sales' }],
       solution: [{ type: 'crash', node: 'payments' }],
     },
     {
       id: 'lost-despite-outbox',
-      text: 'Lose a paid order in the shop with the outbox. Then wait: does the check notice?',
-      hint: 'An order enters the outbox only when its receipt arrives. Crash the shop, and restart it.',
+      text: 'Lose a paid order despite the outbox, and wait until the check flags it.',
+      hint: 'Crash the shop, and restart it. An order enters the outbox only when its receipt arrives.',
       conclusion: 'The shop forgot the order. The check starts from the charges, so it found it.',
       needs: [{ row: 'outbox', tag: 'caught' }],
       solution: [{ type: 'crash', node: 'shop' }, 1, { type: 'restart', node: 'shop' }],
     },
     {
       id: 'late-is-not-never',
-      text: 'Make the check flag an order that the outbox still ships, and that “Dashboard” loses.',
+      text: 'Make the check flag an order that “Outbox” ships and “Dashboard” loses.',
       hint: 'Crash the warehouse. As soon as the check flags an order, restart the warehouse.',
       conclusion: 'The outbox shipped this lamp. But a deadline can’t tell “late” from “never”.',
       needs: [
