@@ -84,7 +84,7 @@ const parseTimerId = (name: string, prefix: string) =>
 
 const isOpen = (attempt: Try | null): attempt is Try => attempt?.end === null;
 
-export const isAbandoned = ({ attempt }: Job): boolean => !isOpen(attempt);
+const isAbandoned = ({ attempt }: Job): boolean => !isOpen(attempt);
 
 export class CallLog {
   /** The database works on the first. */

@@ -7,7 +7,7 @@ import type { Entry, EntryOf, Micros, Params } from '#/engine/sim';
 import { ms, second } from '#/engine/units';
 import { BACKOFF_TIMER } from '../calls';
 import { type CascadeParams, DEFAULT_PARAMS, type Request } from '../types';
-import { type Call, CallLog, DATABASE, findCause, isAbandoned, SERVICES, type Try, WEB } from './call-log';
+import { type Call, CallLog, DATABASE, findCause, SERVICES, type Try, WEB } from './call-log';
 import { type EndedCall, explainCall } from './explain-call';
 
 /** The shop's parameters, which a design may change only in `retries` (0 or 1) and `budget`. */
@@ -45,15 +45,9 @@ const LASTING_US = 400 * ms;
  */
 export type ShopTag = Status | 'multiplied' | 'storm' | 'light storm';
 
-export interface QueuedRequest {
-  readonly isRetry: boolean;
-  /** True once Web has stopped waiting for it. */
-  readonly isAbandoned: boolean;
-}
-
 export interface ShopFacts {
   /** The database works on the first. */
-  readonly requests: readonly QueuedRequest[];
+  readonly requests: readonly { readonly isRetry: boolean }[];
   readonly workUs: Micros;
   /** True from a slowdown until the database has caught up at its normal speed. */
   readonly wasSlow: boolean;
@@ -170,7 +164,7 @@ export function createShopJudge(
       noteDisturbance(entry);
     },
     getFacts: () => ({
-      requests: log.databaseJobs.map((job) => ({ isRetry: job.isRetry, isAbandoned: isAbandoned(job) })),
+      requests: log.databaseJobs.map(({ isRetry }) => ({ isRetry })),
       workUs,
       wasSlow,
       budgets,

@@ -10,17 +10,14 @@ import { DATABASE_WIDTH, drawDatabase } from '../draw-database';
 import { drawCrowd, getRequestToken, SERVICE_GLYPHS } from '../scene';
 import type { CascadeMessages } from '../types';
 import { DATABASE, SERVICES, USERS } from './call-log';
-import { isBacklogged, listRecent, type QueuedRequest, SHOP_PARAMS, type ShopFacts } from './shop-judge';
+import { isBacklogged, listRecent, SHOP_PARAMS, type ShopFacts } from './shop-judge';
 
-const ROWS = { upper: 38, current: 98, tiles: 121, lower: 140, footer: 158, legend: 190 };
+const ROWS = { upper: 38, tiles: 107, lower: 126, footer: 144, legend: 176 };
 const BELT = { left: 2 + DATABASE_WIDTH, right: 250 };
 const PITCH = (BELT.right - BELT.left - 6) / SHOP_PARAMS.queueCapacity;
 const LEGEND: readonly (readonly [x: number, token: Token, label: string])[] = [
-  [8, REQUEST, 'first try'],
-  [88, RETRY, 'retry'],
-  [150, ANSWER, 'answer'],
-  [228, ERROR, 'error'],
-  [292, { look: 'ghost', width: 11, height: 14 }, 'Web gave up'],
+  [130, REQUEST, 'first try'],
+  [220, RETRY, 'retry'],
 ];
 
 function drawService(node: string, { budgets }: ShopFacts, at: SceneRun['at']): Mark[] {
@@ -44,12 +41,12 @@ function getSpeed({ workUs, wasSlow }: ShopFacts) {
   return wasSlow ? ({ words: ['fast', 'again'], tone: 'ok' } as const) : undefined;
 }
 
-const drawRequest = ({ isRetry, isAbandoned }: QueuedRequest, at: Point): Mark => ({
+const drawRequest = (isRetry: boolean, at: Point): Mark => ({
   type: 'token',
   node: DATABASE,
   at,
   tone: (isRetry ? RETRY : REQUEST).tone,
-  look: isAbandoned ? 'ghost' : 'solid',
+  look: 'solid',
   glyph: isRetry ? 'retry' : 'request',
   size: 0.6 * PITCH,
   width: PITCH - 2,
@@ -57,15 +54,13 @@ const drawRequest = ({ isRetry, isAbandoned }: QueuedRequest, at: Point): Mark =
   alt: '',
 });
 
-/** Draws the request that the database works on above it, and its queue on the belt. */
+/** Draws the requests that wait for the database. */
 function drawQueue({ requests }: ShopFacts): Mark[] {
-  const [current, ...queue] = requests;
+  const queue = requests.slice(1);
   const retryCount = queue.filter(({ isRetry }) => isRetry).length;
   return [
     ...drawBelt(DATABASE, [BELT.left, ROWS.lower], BELT.right - BELT.left),
-    drawNote(DATABASE, [2, ROWS.current], 'At work:', { align: 'start', alt: '' }),
-    ...(current ? [drawRequest(current, [BELT.left - 6, ROWS.current - 3])] : []),
-    ...queue.map((request, i) => drawRequest(request, [BELT.left + 6 + (i + 0.5) * PITCH, ROWS.tiles])),
+    ...queue.map(({ isRetry }, i) => drawRequest(isRetry, [BELT.left + 6 + (i + 0.5) * PITCH, ROWS.tiles])),
     drawNote(DATABASE, [BELT.right, ROWS.footer], `Queue (max. ${SHOP_PARAMS.queueCapacity})`, {
       align: 'end',
       alt: `queue, first tries: ${queue.length - retryCount}, retries: ${retryCount}`,
@@ -76,7 +71,7 @@ function drawQueue({ requests }: ShopFacts): Mark[] {
 const placeService = (at: Point) => ({ at, shape: 'box', size: [76, 50] }) as const;
 
 export const shopScene: RunningSystem<ShopFacts>['scene'] = {
-  size: [400, 200],
+  size: [400, 186],
   place: () => ({
     users: { at: [55, ROWS.upper], shape: 'none', size: [106, 40] },
     web: placeService([202, ROWS.upper]),

@@ -24,7 +24,6 @@ import type { Entry, HistoryEvent } from '#/engine/sim';
 import { ms } from '#/engine/units';
 import { isRetry } from '../calls';
 import { createCascadeMeter } from '../meter';
-import { isAwaited } from '../observe';
 import { goodputSpec } from '../spec';
 import type { TierState } from '../tier';
 import type { Request } from '../types';
@@ -333,8 +332,6 @@ describe('the judge of a shop', () => {
           const { queue = [], running = {} } = getNodeState<TierState>(view.nodes.at(-1))?.pool ?? {};
           const jobs = [...Object.values(running), ...queue];
           expect(facts.requests.map((request) => request.isRetry)).toEqual(jobs.map(isRetry));
-          for (const [i, job] of jobs.entries())
-            if (facts.requests[i]?.isAbandoned) expect(isAwaited(view, job)).toBe(false);
           expect(shop.gauges.queue?.read(facts, run.nowUs).value).toBe(queue.length);
           for (const node of view.nodes.slice(1, -1).filter(({ status }) => status === 'running'))
             expect(facts.budgets?.[node.id]).toEqual(
