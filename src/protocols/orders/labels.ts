@@ -10,15 +10,14 @@ import {
   WORK,
   withOperand,
 } from '#/engine/contracts/labels';
-import { formatCount } from '#/engine/text';
 import { detectField } from './address-field';
-import { AMOUNT_OFFSET, readAmount } from './secure-channel';
+import { AMOUNT_OFFSET, readAmountText } from './secure-channel';
 import { type OrdersDisk, type OrdersMessages, SERVER_ROLE, type SecureOrder } from './types';
 
 /** Returns what an eavesdropper sees of the amount: its words, or else two bytes. */
 export function formatSecureOrder(order: SecureOrder): string {
-  const amount = readAmount(order);
-  if (amount !== null) return formatCount(amount, 'pizza');
+  const text = readAmountText(order);
+  if (text !== null) return text;
   return order.bytes
     .slice(AMOUNT_OFFSET, AMOUNT_OFFSET + 2)
     .map((byte) => byte.toString(16).padStart(2, '0'))

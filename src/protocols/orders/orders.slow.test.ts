@@ -91,14 +91,17 @@ describe('a man in the middle', () => {
     expect(protectionSets.filter(isSafe)).toEqual([{ encrypt: true, mac: true, certificate: true }]);
     expect(runAttack({ encrypt: true, mac: true, attack: 'each in turn' }).status).toBe('ok');
   });
-  it('shows the flipped byte in the message label', () => {
-    const { trace } = runScenario(attackScenario, { knobs: { encrypt: true, attack: 'flip' } }).run;
-    const labels = trace.flatMap((entry) =>
+  const listFlippedLabels = (encrypt: boolean) =>
+    runScenario(attackScenario, { knobs: { encrypt, attack: 'flip' } }).run.trace.flatMap((entry) =>
       entry.type === 'sent' && entry.kind === 'order'
         ? [getMessageText(module.labels, entry, { params: {}, getName: String })]
         : [],
     );
-    const [original, changed] = labels.map((label) => Number.parseInt(label ?? '', 16));
+  it('labels an unencrypted order with its own bytes, so a flip adds no plural', () => {
+    expect(listFlippedLabels(false)).toEqual(['1 pizza', '9 pizza']);
+  });
+  it('shows the flipped byte in the message label', () => {
+    const [original, changed] = listFlippedLabels(true).map((label) => Number.parseInt(label ?? '', 16));
     expect((original ?? 0) ^ (changed ?? 0)).toBe(8);
   });
   it('counts the enabled protections', () => {

@@ -36,10 +36,13 @@ export const ORDER_NUMBER_OFFSET = 6;
 export const formatOrderText = (orderNumber: number, amount: number): string =>
   `order ${orderNumber}: ${amount} ${amount === 1 ? 'pizza' : 'pizzas'}, ${CARD_TEXT}`;
 
-/** Returns the amount that an eavesdropper can read, or null if it is encrypted or no longer a digit. */
-export function readAmount({ bytes, isEncrypted }: SecureOrder): number | null {
-  const amount = Number.parseInt(toText(bytes.slice(AMOUNT_OFFSET, AMOUNT_OFFSET + 1)), 10);
-  return isEncrypted || Number.isNaN(amount) ? null : amount;
+/**
+ * Returns the amount and its noun as the bytes spell them, such as "9 pizza" after a flip. Null if they are
+ * encrypted, or the amount is no longer a digit.
+ */
+export function readAmountText({ bytes, isEncrypted }: SecureOrder): string | null {
+  const text = toText(bytes.slice(AMOUNT_OFFSET, -`, ${CARD_TEXT}`.length));
+  return !isEncrypted && /^\d/.test(text) ? text : null;
 }
 
 export function encodeOrder(
