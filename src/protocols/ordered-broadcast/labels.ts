@@ -9,6 +9,7 @@ import type { BroadcastDisk, BroadcastMessages } from './types';
 
 const formatRequest = (body: BroadcastMessages['request']) => ('post' in body ? body.post.text : body.text);
 
+/** Splits the reply's wire format, which is the one string that the checkers model: each post ends in punctuation. */
 function formatChat({ text }: BroadcastMessages['readReply']): string {
   const posts = text?.match(/[^.?!]+[.?!]*/g) ?? [];
   return fitMessage(posts.join(' ') || 'empty chat', formatCount(posts.length, 'message'));

@@ -13,12 +13,20 @@ export const formatCell = ({ versions }: Cell): string =>
 /** Formats the result of a read, which is a list if there are siblings. */
 export const formatResult = (value: Json): string => [value].flat().map(formatValue).join(' or ');
 
+/** Returns the parts of a cell's stamp: each counter of its vector, or else its version number, which has no writer. */
+export function listStampParts(cell: Cell): { readonly text: string; readonly writer?: string }[] {
+  const { vector = {} } = cell;
+  const counters = Object.keys(vector)
+    .sort()
+    .map((writer) => ({ text: `${writer}${vector[writer]}`, writer }));
+  return counters.length > 0 ? counters : [{ text: `v${getLatestVersion(cell).versionNumber}` }];
+}
+
 /** Formats a cell's version vector, such as "A1 B1", or else its version number, such as "v2". */
 export const formatStamp = (cell: Cell): string =>
-  Object.entries(cell.vector ?? {})
-    .map(([writer, count]) => `${writer}${count}`)
-    .sort()
-    .join(' ') || `v${getLatestVersion(cell).versionNumber}`;
+  listStampParts(cell)
+    .map(({ text }) => text)
+    .join(' ');
 
 /** Formats a cell with its version, such as "sushi (A1 B1)". A cell with siblings shows only its values. */
 const formatVersionedCell = (cell: Cell): string =>

@@ -7,10 +7,11 @@ import type { RunningSystem } from '#/engine/running/running-system';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { ms } from '#/engine/units';
 import { dinnerPlan } from '..';
+import { listStampParts } from '../describe';
 import dinnerScenario from '../scenarios/vector-clocks';
 import { getFood } from '../scenes/phones';
 import type { RegisterMessages } from '../types';
-import { getChooser, hasVector, PEOPLE, type Plan } from './plan';
+import { getChooser, PEOPLE, type Plan } from './plan';
 import { createPlanJudge, type PlanFacts, type PlanTag } from './plan-judge';
 
 const LINKS = [
@@ -34,19 +35,19 @@ function drawPlans(plans: readonly Plan[], node: string, at: SceneRun['at']): Ma
   return plans.flatMap((plan, index): Mark[] => {
     const { dish, phone } = getChooser(plan.turn);
     const dy = 10 + (index - (plans.length - 1) / 2) * pitch;
-    const counters = plan.stamp.split(' ');
+    const counters = listStampParts(plan.cell);
     const left = (-counters.length * COUNTER_PITCH) / 2;
     const size = plans.length > 1 ? 19 : 26;
     return [
       { type: 'glyph', node, at: at(node, left, dy), glyph: getFood(dish), size, alt: dish },
       ...counters.map(
-        (text, place): Mark => ({
+        ({ text, writer = phone }, place): Mark => ({
           type: 'text',
           node,
           at: at(node, left + (place + 1) * COUNTER_PITCH - 2, dy),
           text,
           size: 14,
-          ...(hasVector(plan) && !text.startsWith(phone) ? { isLight: true } : { tone: 'stored' }),
+          ...(writer === phone ? { tone: 'stored' } : { isLight: true }),
         }),
       ),
     ];

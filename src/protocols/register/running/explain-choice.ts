@@ -3,12 +3,13 @@
 import type { Explanation, Status } from '#/engine/running/running-system';
 import type { EntryOf, Micros, Params } from '#/engine/sim';
 import { formatList } from '#/engine/text';
+import { getLatestVersion } from '../cell';
+import { formatStamp } from '../describe';
 import {
   type Choice,
   type Comparison,
   getChooser,
   getPhoneOwner,
-  hasVector,
   listEntries,
   type Plan,
   type Update,
@@ -16,8 +17,10 @@ import {
 
 const getDish = ({ turn }: Plan) => getChooser(turn).dish;
 const getName = ({ turn }: Plan) => getChooser(turn).name;
+const getVersionNumber = ({ cell }: Plan) => getLatestVersion(cell).versionNumber;
 /** A vector is too heavy for a sentence. The lanes have it. */
-const formatPlan = (plan: Plan) => (hasVector(plan) ? getDish(plan) : `${getDish(plan)} (${plan.stamp})`);
+const formatPlan = (plan: Plan) =>
+  plan.cell.vector ? getDish(plan) : `${getDish(plan)} (${formatStamp(plan.cell)})`;
 const formatPhone = (phone: string) => `${getPhoneOwner(phone).name}’s phone`;
 
 /** Names one plan with its version, and several without. */
@@ -34,7 +37,7 @@ function describeChoice({ plan, seen }: Choice): string {
 
 function describeDefeat({ plan }: Choice, { rivals, phone }: Comparison, isErased: boolean): string {
   const rival = rivals[0] as Plan;
-  const verb = rival.versionNumber === plan.versionNumber ? 'lost a tie to' : 'lost to';
+  const verb = getVersionNumber(rival) === getVersionNumber(plan) ? 'lost a tie to' : 'lost to';
   const winner = `${getName(rival)}’s ${rival.turn < plan.turn ? 'older' : 'newer'} ${formatPlan(rival)}`;
   const defeat = `${getName(plan)}’s ${formatPlan(plan)} ${verb} ${winner}`;
   return isErased
@@ -89,7 +92,7 @@ export function explainChoice(choice: Choice, status: Status, endUs: Micros, par
   const marks: Explanation['marks'][number][] = plans.map((plan) => ({
     node: getChooser(plan.turn).phone,
     at: plan.at,
-    label: `${getDish(plan)} ${plan.stamp}`,
+    label: `${getDish(plan)} ${formatStamp(plan.cell)}`,
     tone: 'stored',
   }));
   if (comparison) {

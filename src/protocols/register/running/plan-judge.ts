@@ -4,7 +4,6 @@ import { getMessageKey } from '#/engine/running/message-key';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros, Params } from '#/engine/sim';
 import { type Cell, getLatestVersion } from '../cell';
-import { formatStamp } from '../describe';
 import type { RegisterMessages, ReplicaRecord } from '../types';
 import { explainChoice, explainPhoneOff } from './explain-choice';
 import { type Choice, PEOPLE, type Plan, type Update } from './plan';
@@ -70,9 +69,8 @@ export function createPlanJudge(
   }
 
   function addChoice(cell: Cell, phone: string, at: Micros): void {
-    const { value, versionNumber } = getLatestVersion(cell);
-    const turn = Number(value);
-    const plan = { turn, stamp: formatStamp(cell), versionNumber, at, updates: [], isResent: false };
+    const turn = Number(getLatestVersion(cell).value);
+    const plan = { turn, cell, at, updates: [], isResent: false };
     const seen = getCopy(phone);
     for (const other of seen) getChoice(other.turn).isReplaced = true;
     latest = { invoked, plan, seen, reached: new Set([phone]), isReplaced: false };

@@ -2,6 +2,7 @@
 
 import type { Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
+import type { Cell } from '../cell';
 
 /** Each person always picks the same dish. */
 export const PEOPLE = [
@@ -30,16 +31,13 @@ export interface Update {
 /** It refers to no other plan, so that a long run keeps no chain of them. */
 export interface Plan {
   readonly turn: number;
-  /** Its version when it was chosen, such as "v2" or "A1 B1". */
-  readonly stamp: string;
-  readonly versionNumber: number;
+  /** What the chooser's phone stored, with the plan's version. */
+  readonly cell: Cell;
   readonly at: Micros;
   /** The first update to each other phone. */
   readonly updates: Update[];
   isResent: boolean;
 }
-
-export const hasVector = ({ stamp }: Plan): boolean => !stamp.startsWith('v');
 
 /** A phone has compared a plan with others, because an update has arrived. */
 export interface Comparison {

@@ -31,7 +31,7 @@ function getSpeech(run: SceneRun, phone: NodeView): string | null {
     run.params.merge === 'keep ties'
       ? 'both stay'
       : `${getOwnerName(getLatestVersion(winner).writer, run)} wins`;
-  return formatStamp(winner) === formatStamp(loser)
+  return getLatestVersion(winner).versionNumber === getLatestVersion(loser).versionNumber
     ? `A tie, so ${survivors}`
     : `${formatStamp(winner)} beats ${formatStamp(loser)}`;
 }
