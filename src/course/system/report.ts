@@ -187,10 +187,8 @@ function listAssumptions(system: System, { fault, reasons, measures }: Row): str
 
 function describeOtherRuns({ runs, fault, seed }: Row): string | null {
   const own = runs.flatMap((run) => ('verdict' in run && isSameFault(run.fault, fault) ? run : []));
-  // Times and counts always vary a little.
-  const omitNumbers = (label = '') => label.replace(/\d+/g, '');
-  const worst = omitNumbers(own.find((run) => run.seed === seed)?.verdict.label);
-  const others = own.filter((run) => omitNumbers(run.verdict.label) !== worst);
+  const worst = own.find((run) => run.seed === seed);
+  const others = own.filter((run) => run.verdict.key !== worst?.verdict.key);
   if (others.length === 0) return null;
   const labels = [...new Set(others.map((run) => `“${run.verdict.label}”`))];
   return `Chance decides this: of ${own.length} runs, this one did most harm overall, and ${others.length} ended as ${formatList(labels)}.`;

@@ -14,7 +14,14 @@ import { SpanPool } from './run/span-pool';
 import { addTallies, isEnough, type Tally } from './run/tally';
 import type { Recovery } from './run/watch-recovery';
 import { isSimulated, type System } from './system';
-import { BASE_SEVERITY, FAILING_SHARE, FEW_FAILING_SHARE, judge, type Verdict } from './verdict';
+import {
+  BASE_SEVERITY,
+  FAILING_SHARE,
+  FEW_FAILING_SHARE,
+  judge,
+  type RunVerdict,
+  type Verdict,
+} from './verdict';
 
 /** What one fault does. If it was run with several seeds, `seed`, `measures` and `reasons` are from the worst run. */
 export interface Row {
@@ -35,7 +42,7 @@ export interface Row {
 
 /** A run whose fault lasts for `faultS` seconds, or one that gets a shock at the second `shockS`, and no repair. */
 type RunSummary = { readonly fault: Fault | null; readonly seed: number; readonly runS: number } & (
-  | { readonly verdict: Verdict; readonly faultS: number }
+  | { readonly verdict: RunVerdict; readonly faultS: number }
   | { readonly shockS: number }
 );
 

@@ -3,8 +3,10 @@
 import { expect, it } from 'vitest';
 import { createSystem, runCase } from './cases.fixture';
 import { getDamageShare } from './run/damage';
+import type { Measures } from './run/measure';
 import { createCall, createPart, type System } from './system';
 import type { Row } from './table';
+import { judge } from './verdict';
 
 const app = createPart('app', 'App', { type: 'loop', workMs: 1 });
 const db = createPart('db', 'Database', { type: 'database' });
@@ -33,6 +35,23 @@ it('doesn’t hide a rare kind that always fails behind a frequent one', () => {
   expect(runCase(system, { type: 'refuses', part: 'db' }).verdict.label).toMatch(
     /^Check out: all fail; Read: some/,
   );
+});
+
+it('gives runs the same key if only a time differs, but not if another kind fails', () => {
+  const system: System = {
+    ...createSystem(1, [app], []),
+    kinds: ['v1', 'v2'].map((id) => ({ id, name: id, perSecond: 5, entry: 'app' })),
+  };
+  const measures = runCase(system, null).measures as Measures;
+  const judgeOnset = (failingKind: number, seconds: number) => {
+    const shares = measures.shares.map((own, kind) =>
+      kind === failingKind ? { ...own, served: 0, failed: 1 } : own,
+    );
+    return judge(system, null, { ...measures, onset: { seconds, shares } });
+  };
+  expect(judgeOnset(0, 10).label).not.toBe(judgeOnset(0, 200).label);
+  expect(judgeOnset(0, 10).key).toBe(judgeOnset(0, 200).key);
+  expect(judgeOnset(0, 10).key).not.toBe(judgeOnset(1, 10).key);
 });
 
 it('is not green just because no request met the fault', () => {

@@ -20,6 +20,11 @@ export interface Verdict {
   readonly severity: number;
 }
 
+export interface RunVerdict extends Verdict {
+  /** Equal for runs whose verdicts differ only in times and counts, which always vary a little. Never shown. */
+  readonly key: string;
+}
+
 /** From these shares on, a kind of request counts as failing, as failing now and then, or as slow. */
 export const FAILING_SHARE = 0.05;
 export const FEW_FAILING_SHARE = 0.01;
@@ -83,7 +88,12 @@ export function getSecondsUntilFull(
 }
 
 /** Returns the worst that can be said of a run, apart from repeated changes. */
-function findWorst(system: System, fault: Fault | null, measures: Measures): readonly [Tone, string] {
+function findWorst(
+  system: System,
+  fault: Fault | null,
+  measures: Measures,
+  formatTime: (seconds: number) => string,
+): readonly [Tone, string] {
   const { shares, onset, trend, damage, recovery } = measures;
   if (isStuck(measures)) return ['harm', 'outage goes on'];
   const worsening = trend && shares.some(({ failed }) => failed < 0.995) ? ', getting worse' : '';
@@ -101,7 +111,7 @@ function findWorst(system: System, fault: Fault | null, measures: Measures): rea
       },
       suffix,
     );
-  const spellLength = ` for ${formatSeconds(onset?.seconds ?? 0)}`;
+  const spellLength = ` for ${formatTime(onset?.seconds ?? 0)}`;
   const early = onset && describeSpell(onset.shares, spellLength);
   const phases = [
     onset && onset.seconds >= MIN_HARM_S && early,
@@ -126,7 +136,7 @@ function findWorst(system: System, fault: Fault | null, measures: Measures): rea
   if (measures.backlogs.some(isPermanent)) return ['warning', 'a backlog that stays'];
   if (measures.backlogs.length > 0) {
     const fullS = min(measures.backlogs, (backlog) => getSecondsUntilFull(system, backlog)) ?? Infinity;
-    return ['warning', fullS < SOON_FULL_S ? `a backlog, full in ${formatSeconds(fullS)}` : 'a backlog'];
+    return ['warning', fullS < SOON_FULL_S ? `a backlog, full in ${formatTime(fullS)}` : 'a backlog'];
   }
   if (measures.saturatedPart) return ['warning', 'at its limit'];
   if (onset) {
@@ -149,12 +159,16 @@ function findWorst(system: System, fault: Fault | null, measures: Measures): rea
     return ['fine', isOptional ? 'served without it' : 'served, in part'];
   }
   if (measures.incompleteOnset)
-    return ['fine', `served, in part for ${formatSeconds(measures.incompleteOnset.seconds)}`];
+    return ['fine', `served, in part for ${formatTime(measures.incompleteOnset.seconds)}`];
   return ['fine', measures.isAllServed ? 'all served' : 'served, a few slowly'];
 }
 
 /** Adds lost and repeated changes to a verdict. They neither hide other harm, nor hide behind it if they are frequent. */
-function addDamage([tone, worst]: readonly [Tone, string], { damage }: Measures): readonly [Tone, string] {
+function addDamage(
+  [tone, worst]: readonly [Tone, string],
+  { damage }: Measures,
+  formatCount: (count: number) => string,
+): readonly [Tone, string] {
   const hasLosses = getDamageShare(damage, 'lost') >= FAILING_SHARE && worst !== CHANGES_LOST;
   const label = hasLosses ? `${worst}; ${CHANGES_LOST}` : worst;
   const share = getDamageShare(damage, 'done twice');
@@ -164,14 +178,20 @@ function addDamage([tone, worst]: readonly [Tone, string], { damage }: Measures)
   }
   const count = sum(damage, (entry) => (entry.type === 'done twice' ? entry.count : 0));
   if (count === 0 || tone !== 'fine') return [tone, label];
-  return ['warning', `${label}; ${count} done twice`];
+  return ['warning', `${label}; ${formatCount(count)} done twice`];
 }
 
 export const BASE_SEVERITY: Readonly<Record<Tone, number>> = { fine: 0, unknown: 10, warning: 20, harm: 30 };
 
 /** Judges one run. `qualify-verdict.ts` adds what no single run can show. */
-export function judge(system: System, fault: Fault | null, measures: Measures): Verdict {
-  const [tone, label] = addDamage(findWorst(isolateNames(system), fault, measures), measures);
+export function judge(system: System, fault: Fault | null, measures: Measures): RunVerdict {
+  const [tone, label] = addDamage(
+    findWorst(isolateNames(system), fault, measures, formatSeconds),
+    measures,
+    String,
+  );
+  const omitNumber = () => '#';
+  const [, key] = addDamage(findWorst(system, fault, measures, omitNumber), measures, omitNumber);
   const { shares, onset, damage } = measures;
   const weigh = (all: readonly Shares[]) => mean(all, ({ failed, slow }) => failed + slow / 3) ?? 0;
   const harm = [
@@ -184,5 +204,5 @@ export function judge(system: System, fault: Fault | null, measures: Measures): 
     ),
   ];
   const later = isStuck(measures) ? 2 : Math.min(measures.laterHarmS, 100) / 2000;
-  return { tone, label, severity: BASE_SEVERITY[tone] + (max(harm) ?? 0) + later };
+  return { tone, label, key, severity: BASE_SEVERITY[tone] + (max(harm) ?? 0) + later };
 }
