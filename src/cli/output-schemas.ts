@@ -246,7 +246,7 @@ const computedPicture = z.strictObject({
     .describe('One for each position of the controls. The last control changes fastest.'),
 });
 
-export const verifyOutput = z.array(
+const verifyOutput = z.array(
   z.strictObject({
     lesson: z.string(),
     kind: z.enum(itemKinds),

@@ -1,12 +1,12 @@
 /** `lab pictures`: computes a lesson's pictures and prints every frame. Exits with 1 if a check fails. */
 
 import { projectRoot } from '#/course/node/load-content';
+import { createVerificationCache, disabledCache } from '#/course/node/verification-cache';
 import { verifyRawLesson } from '#/course/node/verify-lesson';
 import { formatPosition, getFrame, listPositions } from '#/course/pictures/computed-picture';
 import type { ItemResult } from '#/course/verify/verification-result';
 import { type ConfigureCommand, formatTable, getExitCode } from '../command';
 import { createNotFoundError } from '../scenario-options';
-import { createVerificationCache, disabledCache } from '../verification-cache';
 
 export const configure: ConfigureCommand = (command, context) => {
   command.argument('<lesson>', 'a lesson’s slug').action(async (slug: string) => {

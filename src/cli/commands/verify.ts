@@ -1,10 +1,10 @@
 /** `lab verify`: verifies lessons against the simulator. Exits with 1 on a failure, and with 3 if a budget ran out. */
 
-import process from 'node:process';
 import { Option } from 'commander';
 import type { BlindScore } from '#/course/grading/blind-strategies';
 import { recordPictureGolden, verifyPictureGolden } from '#/course/node/golden/picture-golden';
 import { projectRoot } from '#/course/node/load-content';
+import { createVerificationCache, disabledCache, verifyWithCache } from '#/course/node/verification-cache';
 import { verifyRawLesson } from '#/course/node/verify-lesson';
 import type { RawLesson } from '#/course/parse-content';
 import { lessonData } from '#/course/schema/lesson';
@@ -13,7 +13,6 @@ import { scoreLessons } from '#/course/verify/score-lessons';
 import type { ItemResult } from '#/course/verify/verification-result';
 import { SimulationError } from '#/engine/sim';
 import { formatPercent } from '#/engine/text';
-import { second } from '#/engine/units';
 import {
   type ConfigureCommand,
   createShardOption,
@@ -23,7 +22,6 @@ import {
   selectShard,
 } from '../command';
 import { createNotFoundError } from '../scenario-options';
-import { createVerificationCache, disabledCache, type VerificationCache } from '../verification-cache';
 
 interface Options {
   readonly shard?: Shard;
@@ -56,7 +54,7 @@ export const configure: ConfigureCommand = (command, context) => {
       for (const lesson of selectShard(selected, shard)) {
         const own = questions
           ? await verifyRawLesson(lesson, ['quiz'])
-          : (cache.get(lesson) ?? (await verifyAndCache(lesson, cache)));
+          : await verifyWithCache(lesson, cache);
         results.push(...own, ...verifyPuzzleIds(lesson, lessons));
         if (golden === 'update') recordPictureGolden(projectRoot, lesson.slug, own);
         if (golden === 'check') results.push(verifyPictureGolden(projectRoot, lesson.slug, own));
@@ -109,13 +107,4 @@ async function formatBlindScores(
     ...formatTable([['blind strategy', 'questions', 'score', 'chance', 'beats chance on'], ...rows]),
     '',
   ];
-}
-
-/** Adds the lesson's CPU time to its first result. The time is not cached. */
-async function verifyAndCache(lesson: RawLesson, cache: VerificationCache): Promise<readonly ItemResult[]> {
-  const startUsage = process.cpuUsage();
-  const results = await verifyRawLesson(lesson);
-  cache.set(lesson, results);
-  const { user, system } = process.cpuUsage(startUsage);
-  return results.map((result, i) => (i === 0 ? { ...result, cpuSeconds: (user + system) / second } : result));
 }

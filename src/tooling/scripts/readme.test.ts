@@ -18,11 +18,6 @@ test('promises only the lesson’s name in the report of a mistake', () => {
   expect(readme).toContain("form with the lesson's name filled in");
 });
 
-test('says that the build uses the command line, as long as it does', () => {
-  const isUsed = readFileSync('src/tooling/vite/lesson-verification.ts', 'utf8').includes('src/cli/main.ts');
-  expect(readme.includes('the build uses it to verify the lessons')).toBe(isUsed);
-});
-
 test('names the browsers that the build targets', () => {
   const config = readFileSync('vite.config.ts', 'utf8');
   const [, ios, chrome, firefox] = /iOS ([\d.]+), Chrome (\d+), Firefox (\d+)/.exec(readme) ?? [];

@@ -1,4 +1,4 @@
-/** Runs `lab verify` for the build and for the development server. A failed check stops the build. */
+/** Verifies lessons for the build and for the development server. A failed check stops the build. */
 
 import { readFile } from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
@@ -6,6 +6,9 @@ import { relative, sep } from 'node:path';
 import type { Plugin } from 'vite';
 import { PUZZLE_FILE } from './puzzle-modules.ts';
 import { BACKGROUND_DELAY_MS, runScript } from './run-script.ts';
+
+/** `pictures` checks only what the build has to compute anyway. */
+type Scope = 'all' | 'pictures';
 
 interface ItemResult {
   verdict: string;
@@ -18,7 +21,7 @@ interface ItemResult {
 
 /**
  * Checks a lesson's results.
- * @param courseVerdicts The output of `lab verify --json`.
+ * @param courseResults The results of all lessons.
  * @throws If any of the lesson's checks failed, or it has no results.
  */
 export function assertPassed(courseResults: readonly ItemResult[], slug: string): void {
@@ -52,7 +55,7 @@ export async function loadVerifiedPictures(root: string, slug: string): Promise<
 
 /** Computes a lesson's pictures without verifying the rest of it. Leaves out those that cannot be computed. */
 export async function computePictures(root: string, slug: string): Promise<Record<string, unknown>> {
-  return collectPictures(await runLab(root, ['pictures', slug]), slug);
+  return collectPictures(await verifyLesson(root, 'pictures', slug), slug);
 }
 
 const collectPictures = (results: readonly ItemResult[], slug: string) =>
@@ -60,39 +63,36 @@ const collectPictures = (results: readonly ItemResult[], slug: string) =>
     results.flatMap(({ lesson, id, picture }) => (lesson === slug && picture ? [[id, picture]] : [])),
   );
 
-function loadResults(root: string, verify = verifyInParallel): Promise<ItemResult[]> {
+function loadResults(root: string, scope: Scope = 'all'): Promise<ItemResult[]> {
   const { FAULTLINE_VERIFICATION: reportPath } = process.env;
-  cachedResults ??= reportPath ? readFile(reportPath, 'utf8').then(JSON.parse) : verify(root);
+  cachedResults ??= reportPath ? readFile(reportPath, 'utf8').then(JSON.parse) : verifyCourse(root, scope);
   return cachedResults;
 }
 
-/**
- * Starts a build's verification, so that it runs while the sources are compiled.
- * @param scope `pictures` checks only what the build has to compute anyway.
- */
-export function startVerification(root: string, scope: 'all' | 'pictures'): void {
+/** Starts a build's verification, so that it runs while the sources are compiled. */
+export function startVerification(root: string, scope: Scope): void {
   // `assertVerified` reports a failure.
-  loadResults(root, scope === 'all' ? verifyInParallel : verifyPictures).catch(() => {});
+  loadResults(root, scope).catch(() => {});
 }
 
-async function verifyInParallel(root: string): Promise<ItemResult[]> {
-  const length = Math.min(availableParallelism(), 16);
-  const shards = Array.from({ length }, (_, i) => runLab(root, ['verify', '--shard', `${i + 1}/${length}`]));
-  return (await Promise.all(shards)).flat();
-}
+const SCRIPT = 'src/tooling/scripts/print-verification.ts';
 
-/** Leaves half of the cores to the bundler. Each process loads all lessons, so more than four don't pay. */
-async function verifyPictures(root: string): Promise<ItemResult[]> {
-  const length = Math.min(Math.ceil(availableParallelism() / 2), 4);
+async function verifyCourse(root: string, scope: Scope): Promise<ItemResult[]> {
+  const cores = availableParallelism();
+  // Pictures leave half of the cores to the bundler. Each process loads all lessons, so more than four don't pay.
+  const length = scope === 'all' ? Math.min(cores, 16) : Math.min(Math.ceil(cores / 2), 4);
   const shards = Array.from({ length }, (_, i) =>
-    runScript(root, ['src/tooling/scripts/print-pictures.ts', String(i), String(length)]),
+    runScript(root, [SCRIPT, scope, String(i), String(length)]),
   );
   return (await Promise.all(shards)).flatMap((json) => JSON.parse(json));
 }
 
-/** Runs a `lab` command. Rejects with its stderr if it printed no results. */
-const runLab = async (root: string, args: readonly string[], signal?: AbortSignal): Promise<ItemResult[]> =>
-  JSON.parse(await runScript(root, ['src/cli/main.ts', ...args, '--json'], signal));
+const verifyLesson = async (
+  root: string,
+  scope: Scope,
+  slug: string,
+  signal?: AbortSignal,
+): Promise<ItemResult[]> => JSON.parse(await runScript(root, [SCRIPT, scope, '0', '1', slug], signal));
 
 const SLUG = /^[a-z0-9][a-z0-9-]*$/;
 /** The development server answers `<path>/<slug>` with the lesson's computed pictures. */
@@ -146,7 +146,7 @@ export function liveVerification(): Plugin {
         if (running.get(lesson)?.signal.aborted === false) return;
         const controller = new AbortController();
         running.set(lesson, controller);
-        const results = await runLab(config.root, ['verify', lesson], controller.signal).catch(
+        const results = await verifyLesson(config.root, 'all', lesson, controller.signal).catch(
           (error: Error) => [
             { lesson, kind: 'schema', id: 'lesson', verdict: 'failed', detail: error.message },
           ],

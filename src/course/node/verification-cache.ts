@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
-import { z } from 'zod';
-import type { RawLesson } from '#/course/parse-content';
-import type { ItemResult } from '#/course/verify/verification-result';
-import { verifyOutput } from './output-schemas';
+import { second } from '#/engine/units';
+import type { RawLesson } from '../parse-content';
+import type { ItemResult } from '../verify/verification-result';
+import { verifyRawLesson } from './verify-lesson';
 
 /**
  * The inputs of the cache key. Together with a lesson's own files and the Node version, they are everything
@@ -13,8 +13,6 @@ import { verifyOutput } from './output-schemas';
  */
 export const CACHE_KEY_FOLDERS = ['engine', 'protocols', 'course'];
 export const CACHE_KEY_FILES = ['package-lock.json'];
-
-const cacheEntry = z.strictObject({ hash: z.string(), results: verifyOutput });
 
 export interface VerificationCache {
   /** Returns null if the lesson is not cached or anything in its key has changed. */
@@ -59,10 +57,24 @@ export function createVerificationCache(
   };
 }
 
-/** Treats a missing, truncated or outdated file as a cache miss. */
-function readEntry(path: string): z.infer<typeof cacheEntry> | null {
+/** Verifies a lesson unless it is cached, and then adds its CPU time to its first result. The time is not cached. */
+export async function verifyWithCache(
+  lesson: RawLesson,
+  cache: VerificationCache,
+): Promise<readonly ItemResult[]> {
+  const cached = cache.get(lesson);
+  if (cached) return cached;
+  const startUsage = process.cpuUsage();
+  const results = await verifyRawLesson(lesson);
+  cache.set(lesson, results);
+  const { user, system } = process.cpuUsage(startUsage);
+  return results.map((result, i) => (i === 0 ? { ...result, cpuSeconds: (user + system) / second } : result));
+}
+
+/** Treats a missing or truncated file as a cache miss. The hash covers this code, and so the shape of the results. */
+function readEntry(path: string): { readonly hash: string; readonly results: readonly ItemResult[] } | null {
   try {
-    return cacheEntry.parse(JSON.parse(readFileSync(path, 'utf8')));
+    return JSON.parse(readFileSync(path, 'utf8'));
   } catch {
     return null;
   }
