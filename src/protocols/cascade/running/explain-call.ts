@@ -137,9 +137,9 @@ export function explainCall(ended: EndedCall): Explanation {
       message.attempt?.messages.includes(message) !== false || (showsAll && message.sent.kind === 'request'),
   );
   const hiddenCount = ended.requestCount - shown.filter(({ sent }) => sent.to === DATABASE).length;
-  const hidden = hiddenCount > 0 ? 'Not all of its retries are drawn.' : '';
   return {
-    text: [...(isServed ? describeSuccess(ended) : describeFailure(ended)), hidden].filter(Boolean).join(' '),
+    text: (isServed ? describeSuccess(ended) : describeFailure(ended)).filter(Boolean).join(' '),
+    omitsRepeats: hiddenCount > 0,
     entries: shown.flatMap(({ sent, end }) => (end ? [sent, end] : [sent])),
     marks: [
       ...call.tries.flatMap((attempt) => markCause(attempt, shown)),

@@ -257,15 +257,11 @@ function listClaims(trees: Trees, outcome: KeptOutcome, row: number): Claim[] {
       'By then, this one call had sent (\\d+) requests? to the database',
       (count) => expect(all.filter(({ sent }) => sent.to === 'database')).toHaveLength(Number(count)),
     ],
-    [
-      'Not all of its retries are drawn',
-      () => {
-        const { entries } = outcome.explain();
-        const hidden = all.filter(({ sent }) => sent.to === 'database' && !entries.includes(sent));
-        expect(hidden).not.toEqual([]);
-      },
-    ],
   ];
+  const { entries, omitsRepeats } = outcome.explain();
+  expect(omitsRepeats ?? false).toBe(
+    all.some(({ sent }) => sent.to === 'database' && !entries.includes(sent)),
+  );
   return claims.map(([pattern, check]) => [new RegExp(pattern), check]);
 }
 

@@ -50,7 +50,8 @@ function describeArrival({ number, invoked, arrival }: Report): string {
 
 /** Names what happened to the report's first chance of reaching Nora, unless that simply worked. */
 function describeCause({ toTracker, pages: [first], failedPoll, arrival, ignored, isOverdue }: Report) {
-  if (ignored) return `Its page came late, when the phone already showed #${ignored.shownNumber}, so the phone ignored that page.`;
+  if (ignored)
+    return `Its page came late, when the phone already showed #${ignored.shownNumber}, so the phone ignored that page.`;
   const failure =
     describeDrop('The report', toTracker) ??
     describeDrop('Its first page', first) ??
