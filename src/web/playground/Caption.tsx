@@ -1,5 +1,6 @@
 /** Stands below the strips: their legend, and why the marked request ended as it did. */
 
+import { useMemo } from 'react';
 import type { Meter, Playground } from '#/course/playground/playground';
 import type { Status } from '#/engine/running/running-system';
 import { ChevronRightIcon, useAnnouncement } from '#/web/ui';
@@ -25,7 +26,12 @@ function describeSample({ system }: Playground, columns: readonly Column[]): str
 export function Caption({ player }: { player: PlaygroundPlayer }) {
   const { playground, session, marked, columns } = player;
   const { row, explained, showsLanes } = player.store.getState();
-  const text = marked ? formatExplanation(marked.explain()) : '';
+  const { outcomes } = player.getRun(row);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: an explanation can change with later outcomes.
+  const text = useMemo(
+    () => (marked ? formatExplanation(marked.explain()) : ''),
+    [marked, outcomes, explained],
+  );
   // While it runs, a screen reader gets the rows' summary instead.
   const ref = useAnnouncement<HTMLParagraphElement>({ read: () => (explained && !showsLanes ? text : '') });
   const statuses = new Set(session.runs.flatMap(({ outcomes }) => outcomes.map(({ status }) => status)));

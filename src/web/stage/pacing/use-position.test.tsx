@@ -107,7 +107,7 @@ test('holds back an event that closely follows another, and renders it after a l
 
 test('renders less often while frames are late, but keeps the messages up to date', () => {
   const { run, motions, renders, getIndex, passEvent } = playToNextEvent(40);
-  act(() => void vi.advanceTimersByTime(100));
+  act(() => void vi.advanceTimersByTime(130));
   const before = run.view().messages;
   passEvent();
   act(() => void vi.advanceTimersByTime(0));
@@ -122,7 +122,7 @@ test('renders less often while frames are late, but keeps the messages up to dat
 
 test('renders an event that sends a message although frames are late, so that its change shows first', () => {
   const { renders, getIndex, passEvent } = playToNextEvent(40, {}, 5_000);
-  act(() => void vi.advanceTimersByTime(100));
+  act(() => void vi.advanceTimersByTime(130));
   passEvent();
   act(() => void vi.advanceTimersByTime(0));
   expect(renders).toContain(getIndex());
