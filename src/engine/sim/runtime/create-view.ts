@@ -16,7 +16,8 @@ export function computeLedger(state: SimulationState): MessageLedger {
   let inFlight = 0;
   for (const item of state.queue) if (isMessage(item)) inFlight++;
   for (const node of state.nodes) for (const item of node.inbox) if (isMessage(item)) inFlight++;
-  return { ...state.counts, inFlight, held: state.held.length };
+  const { sent, duplicated, delivered, dropped } = state.counts;
+  return { sent, duplicated, delivered, dropped, inFlight, held: state.held.length };
 }
 
 function createSlewView({ clock }: NodeState, now: Micros): Pick<NodeView, 'slew'> {

@@ -241,7 +241,9 @@ export function dropMessage(
     const loss = { kind, body, sentAt, lostAt: core.state.now, reason };
     link.recentLosses = [...link.recentLosses.slice(1 - MAX_RECENT_LOSSES), loss];
   }
-  core.emit('dropped', -1, cause, { ...getMessageName(core, message), reason, progress });
+  // Not a spread, because V8 adds each property that follows one on a slow path.
+  const { from, to, kind, nth, copy } = getMessageName(core, message);
+  core.emit('dropped', -1, cause, { from, to, kind, nth, copy, reason, progress });
 }
 
 /** Drops all messages in flight on a link direction, in arrival order. */
