@@ -98,11 +98,11 @@ export function createRefundsJudge(
         ? { id: `${op} ${refund.paymentCount}`, node: null, startUs: endUs }
         : { id: op, node, startUs: at };
     report({
-      ...subject,
       endUs,
       status: STATUSES[state],
       listTags: () => tags,
       explain: () => explanation,
+      ...subject,
     });
   }
 

@@ -72,10 +72,10 @@ export function createBackupJudge(
       endOrder(arrival.order, entry);
     }
     if (key !== 'log') return;
-    const [line] = value as unknown as [Step];
+    const [line] = value as unknown as [Omit<Step, 'node' | 'at'>];
     const order = openOrders.get(line.call);
     if (!order || node === null) throw new Error(`No open order has the line of ${line.call}.`);
-    order.steps.push({ ...line, node, at });
+    order.steps.push({ node, at, ...line });
     if (order.steps.length === SERVERS.length) endOrder(order, entry);
   }
 

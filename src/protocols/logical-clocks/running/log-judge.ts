@@ -88,7 +88,7 @@ export function createLogJudge(
     const [line] = value as unknown as [LogLine];
     const order = openOrders.get(line.call);
     if (!order || node === null) throw new Error(`No open order has the line of ${line.call}.`);
-    addLine(order, { ...line, node, at });
+    addLine(order, { node, at, ...line });
     if (order.lines.length === SERVERS.length) endOrder(order, entry);
   }
 

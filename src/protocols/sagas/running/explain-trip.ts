@@ -104,7 +104,7 @@ function describeStranded(trip: Trip): string {
   return `“Cancel” overtook “book” and left no tombstone, so ${formatKept(kept)}.`;
 }
 
-function describeTrip(trip: Trip, state: TripState): string {
+export function describeTrip(trip: Trip, state: TripState): string {
   const { number, steps } = trip;
   switch (state) {
     case 'unreached':

@@ -6,6 +6,7 @@ import type { Outcome, RunningJudge, Status } from '#/engine/running/running-sys
 import type { EntryOf, Micros } from '#/engine/sim';
 import {
   describeTimeout,
+  describeTrip,
   explainTrip,
   type Flight,
   isBooked,
@@ -99,14 +100,14 @@ export function createTripsJudge(
     if (!state) return;
     if (state !== 'undoing') trips.delete(trip.number);
     if (state === 'stranded') strandedCount++;
-    const explain = explainTrip(trip, state);
-    const { text } = explain();
+    const text = describeTrip(trip, state);
     if (text === trip.text) return;
     trip.state = state;
     trip.text = text;
     show(trip);
     const { op: id, node, at: startUs } = trip.invoked;
     const tags = listTags(trip, state);
+    const explain = explainTrip(trip, state);
     report({ id, node, startUs, endUs: nowUs, status: STATUSES[state], listTags: () => tags, explain });
   }
 

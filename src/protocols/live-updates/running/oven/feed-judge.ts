@@ -76,10 +76,10 @@ export function createFeedJudge(
     if (shown && ageUs !== null) {
       const tags = listViewTags(shown, ageUs);
       const [next = null] = underWay.values();
-      report({ ...view, status: tags[0], listTags: () => tags, explain: explainView(shown, lost, next, at) });
+      report({ status: tags[0], listTags: () => tags, explain: explainView(shown, lost, next, at), ...view });
     } else {
       const explanation = explainBlank(isTabletDown, lost, at);
-      report({ ...view, status: 'unknown', listTags: () => ['unknown'], explain: () => explanation });
+      report({ status: 'unknown', listTags: () => ['unknown'], explain: () => explanation, ...view });
     }
   }
 
