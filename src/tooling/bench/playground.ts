@@ -1,13 +1,14 @@
 // Measures every playground: its cost beside the bare simulator, its memory after an hour, and on the built page, how
 // it follows a learner. Run `npm run build` first.
 import { existsSync, readdirSync } from 'node:fs';
+import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { type Browser, chromium } from '@playwright/test';
 import { maxIndex } from 'd3-array';
 import type { Playground } from '#/course/playground/playground';
 import { createEndlessSimulation } from '#/engine/running/endless-run';
 import { createChangeSource, resetSession } from '#/engine/running/random-play.fixture';
-import { Session } from '#/engine/running/session';
+import { type Change, Session } from '#/engine/running/session';
 import type { EntryOf } from '#/engine/sim';
 import { second } from '#/engine/units';
 import { ensureBrowser } from '../scripts/browsers.mjs';
@@ -20,66 +21,118 @@ const CPU_SLOWDOWN = 4;
 const LATE_FACTOR = 1.5;
 const SAMPLE_MS = 8_000;
 const MINUTE_US = 60 * second;
-/** One session is too small to stand out from the noise of the heap. */
-const SESSION_COUNT = 6;
+/** A quiet system's session is small and varies with its seed, but is quick to play, so more of them are measured. */
+const MIN_SESSIONS = 2;
+const MAX_SESSIONS = 6;
+const SESSIONS_BUDGET_MS = 4_000;
 
 const lessons = new URL('../../../lessons/', import.meta.url);
 const dist = fileURLToPath(new URL('../../../dist/', import.meta.url));
 const probes = fileURLToPath(new URL('./lesson-probes.js', import.meta.url));
 
-function playUntil(session: Session, toUs: number, seed: number): Session {
+/** A change, and the time up to which the session then runs. */
+interface Step {
+  readonly change: Change;
+  readonly toUs: number;
+}
+
+/** @param steps Receives what was played. */
+function playUntil(session: Session, endUs: number, seed: number, steps?: Step[]): Session {
   const { drawChange, drawWaitUs } = createChangeSource(session.system, seed);
-  while (session.nowUs < toUs) {
-    session.apply(drawChange());
-    session.advance(session.nowUs + 4 * drawWaitUs());
+  while (session.nowUs < endUs) {
+    const step = { change: drawChange(), toUs: session.nowUs + 4 * drawWaitUs() };
+    session.apply(step.change);
+    session.advance(step.toUs);
+    steps?.push(step);
   }
   return session;
 }
 
-function measureOverhead(slug: string, { system, rows }: Playground): ReportRow {
+/** Every case replays a recording, so that none pays for drawing the changes. */
+function measureOverhead(slug: string, { system, rows }: Playground): ReportRow[] {
   const commands = rows.map((): EntryOf<'command'>[] => []);
-  const { nowUs } = playUntil(
-    new Session(system, rows, (row, entry) => entry.type === 'command' && commands[row]?.push(entry)),
-    5 * MINUTE_US,
-    1,
+  const recorded = new Session(
+    system,
+    rows,
+    (row, entry) => entry.type === 'command' && commands[row]?.push(entry),
   );
-  const runBare = () =>
+  const steps: Step[] = [];
+  playUntil(recorded, 5 * MINUTE_US, 1, steps);
+  const runSession = () => {
+    const session = new Session(system, rows);
+    for (const { change, toUs } of steps) {
+      session.apply(change);
+      session.advance(toUs);
+    }
+    return session;
+  };
+  const runSimulator = (options: Parameters<typeof createEndlessSimulation>[2]) =>
     rows.map(({ params }, row) => {
-      const simulation = createEndlessSimulation(system, params, { trace: null });
+      const simulation = createEndlessSimulation(system, params, options);
       for (const { command, at } of commands[row] ?? []) {
         simulation.run(at);
         simulation.apply(command, at);
       }
-      return simulation.run(nowUs).index;
+      return simulation.run(recorded.nowUs).index;
     });
   const times = timeInterleaved(
-    { session: () => playUntil(new Session(system, rows), 5 * MINUTE_US, 1), bare: runBare },
-    7,
+    {
+      session: runSession,
+      bare: () => runSimulator({ trace: null }),
+      traced: () => runSimulator({ trace: null, sink: () => {} }),
+    },
+    5,
   );
   const ratio = medianRatio(times.session, times.bare);
-  return {
-    label: `${slug}: all rows beside the bare simulator`,
-    measured: `${ratio.toFixed(2)} times (${(median(times.session) / (nowUs / second)).toFixed(2)} ms per second)`,
-    goal: `at most ${goals.overhead}`,
-    isMet: ratio <= goals.overhead,
-  };
+  const msPerSecond = median(times.session) / (recorded.nowUs / second);
+  return [
+    {
+      label: `${slug}: all rows beside the bare simulator`,
+      measured: `${ratio.toFixed(2)} times (${msPerSecond.toFixed(2)} ms per second)`,
+      goal: `at most ${goals.overhead}`,
+      isMet: ratio <= goals.overhead,
+    },
+    {
+      label: `${slug}: all rows beside the simulator with its trace`,
+      measured: `${medianRatio(times.session, times.traced).toFixed(2)} times`,
+    },
+  ];
 }
 
-function measureGrowth(slug: string, { system, rows }: Playground): ReportRow {
-  const [earlyKb = 0, lateKb = 0] = [6, 60].map((minutes) => {
-    const sessions = Array.from({ length: SESSION_COUNT }, (_, seed) => {
-      const session = playUntil(new Session(system, rows), minutes * MINUTE_US, seed);
-      // Both are measured in the same state, because a session keeps more messages of healthy requests.
-      resetSession(session);
-      session.advance(session.nowUs + 20 * second);
-      return session;
-    });
+/** Waits first, because the compiler's background jobs can hold on to a run. */
+async function measureHeap(): Promise<number> {
+  for (let round = 0; round < 3; round++) {
+    await setTimeout(30);
     collectGarbage();
-    const { heapUsed } = process.memoryUsage();
-    sessions.length = 0;
-    collectGarbage();
-    return (heapUsed - process.memoryUsage().heapUsed) / SESSION_COUNT / 1000;
-  });
+  }
+  return process.memoryUsage().heapUsed;
+}
+
+/** Returns the mean size of some sessions. It plays `maxCount` of them, or fewer if they take too long. */
+async function measureSessions({ system, rows }: Playground, durationUs: number, maxCount: number) {
+  const sessions: Session[] = [];
+  // In a function of its own, so that no variable of this one still holds a session.
+  const addSession = () => {
+    const session = playUntil(new Session(system, rows), durationUs, sessions.length);
+    // All are measured in the same state, because a session keeps more messages of healthy requests.
+    resetSession(session);
+    session.advance(session.nowUs + 20 * second);
+    sessions.push(session);
+  };
+  const endMs = performance.now() + SESSIONS_BUDGET_MS;
+  while (sessions.length < (performance.now() < endMs ? maxCount : MIN_SESSIONS)) addSession();
+  const count = sessions.length;
+  const runs = sessions.flatMap((session) => session.runs.map((run) => new WeakRef(run)));
+  const heapBytes = await measureHeap();
+  sessions.length = 0;
+  const sizeKb = (heapBytes - (await measureHeap())) / count / 1000;
+  if (runs.some((run) => run.deref())) throw new Error('A run was not freed, so its size is unknown.');
+  return { count, sizeKb };
+}
+
+async function measureGrowth(slug: string, playground: Playground): Promise<ReportRow> {
+  const { count, sizeKb: lateKb } = await measureSessions(playground, 60 * MINUTE_US, MAX_SESSIONS);
+  const { sizeKb: earlyKb } = await measureSessions(playground, 6 * MINUTE_US, count);
   return {
     label: `${slug}: memory after 60 minutes beside that after 6`,
     measured: `${(lateKb / earlyKb).toFixed(2)} times (${Math.round(lateKb)} kB)`,
@@ -150,8 +203,8 @@ export async function* run(): AsyncIterable<ReportRow> {
   const playgrounds = new Map<string, Playground>();
   for (const slug of slugs) playgrounds.set(slug, (await import(getUrl(slug).href)).default);
   for (const [slug, playground] of playgrounds) {
-    yield measureOverhead(slug, playground);
-    yield measureGrowth(slug, playground);
+    yield* measureOverhead(slug, playground);
+    yield await measureGrowth(slug, playground);
   }
   const server = await serve({ root: dist, port: 0 });
   const browser = await chromium.launch({ executablePath: (await ensureBrowser('chromium')).path });
