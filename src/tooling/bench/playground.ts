@@ -24,7 +24,7 @@ const MINUTE_US = 60 * second;
 /** A quiet system's session is small and varies with its seed, but is quick to play, so more of them are measured. */
 const MIN_SESSIONS = 2;
 const MAX_SESSIONS = 6;
-const SESSIONS_BUDGET_MS = 4_000;
+const SESSIONS_BUDGET_MS = 7_000;
 
 const lessons = new URL('../../../lessons/', import.meta.url);
 const dist = fileURLToPath(new URL('../../../dist/', import.meta.url));
