@@ -1,7 +1,7 @@
 /** One system: its goal, the diagram, and the rail that explains or edits what is selected. */
 
 import { greatest } from 'd3-array';
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { addPart } from '#/course/system/edit';
 import type { ExampleId } from '#/course/system/examples';
 import { type Fault, getFailedPart } from '#/course/system/fault';
@@ -60,7 +60,10 @@ export function SystemFrame({
   const replay = played?.replay ?? null;
   const playhead = usePlayhead(replay);
   const isPrinting = useIsPrinting();
-  const goal = example && table.isDone ? judgeGoal(example, table.rows) : null;
+  const goal = useMemo(
+    () => (example && table.isDone ? judgeGoal(example, table.rows) : null),
+    [example, table.isDone, table.rows],
+  );
   const isMet = goal?.missed.length === 0;
 
   useEffect(() => {
@@ -182,18 +185,21 @@ export function SystemFrame({
             onFault={showFault}
           />
         )}
-        {isStarted && (
-          <TableStatus
-            system={system}
-            table={table}
-            goal={goal}
-            nextExample={nextExample}
-            onFault={showFault}
-            selection={selection}
-            onCall={(id) => setPicked({ type: 'call', id })}
-            onOpen={onOpen}
-          />
-        )}
+        {/* The wrapper stays, because a new sibling would restyle the whole panel. */}
+        <div>
+          {isStarted && (
+            <TableStatus
+              system={system}
+              table={table}
+              goal={goal}
+              nextExample={nextExample}
+              onFault={showFault}
+              selection={selection}
+              onCall={(id) => setPicked({ type: 'call', id })}
+              onOpen={onOpen}
+            />
+          )}
+        </div>
         <Toolbar
           system={system}
           savedKey={savedKey}

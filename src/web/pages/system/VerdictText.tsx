@@ -1,3 +1,4 @@
+import { memo } from 'react';
 import type { Verdict } from '#/course/system/verdict';
 import { attachUnits, cx, VisuallyHidden } from '#/web/ui';
 import styles from './VerdictText.module.css';
@@ -6,7 +7,7 @@ import styles from './VerdictText.module.css';
 const MAX_UNBROKEN_LENGTH = 21;
 
 /** A verdict on its colour, after an optional condition. Without a verdict, it shows that one is on its way. */
-export function VerdictText(props: {
+export const VerdictText = memo(function VerdictText(props: {
   verdict: Verdict | undefined;
   condition?: string;
   className?: string | undefined;
@@ -31,4 +32,4 @@ export function VerdictText(props: {
       <VisuallyHidden>{verdict ? '.' : 'not known yet.'}</VisuallyHidden>
     </span>
   );
-}
+});

@@ -1,7 +1,7 @@
 /** The playhead of a replay. It is a store of its own, so that only what moves is drawn on each frame. */
 
-import { useEffect, useMemo } from 'react';
-import { createStore, type StoreApi, useStore } from 'zustand';
+import { useEffect, useLayoutEffect, useMemo, useReducer } from 'react';
+import { createStore, type StoreApi } from 'zustand';
 import type { Replay } from '#/course/system/replay';
 import { useReducedMotion } from '#/web/ui/use-reduced-motion';
 
@@ -28,12 +28,25 @@ export const getHoldS = (replay: Replay): number =>
 /** Numbers that change more often can't be read, and each change of the page can make a frame late. */
 const MAX_UPDATES_PER_S = 2;
 
-/** Returns the whole second that the numbers show. During playback it moves in steps. */
+/** During playback it moves in steps. They start anew where the fault begins and ends, so that both show at once. */
+function getShownSecond({ timeS, isPlaying }: PlayheadState, replay: Replay | null): number {
+  if (!replay || !isPlaying) return Math.floor(timeS);
+  const stepS = Math.ceil(getSpeed(replay) / MAX_UPDATES_PER_S);
+  const startS = replay.faultSpan?.findLast((edgeS) => edgeS <= timeS) ?? 0;
+  return startS + stepS * Math.floor((timeS - startS) / stepS);
+}
+
+/** Returns the whole second that the numbers show. */
 export function useShownSecond(playhead: Playhead, replay: Replay | null): number {
-  const stepS = replay ? Math.ceil(getSpeed(replay) / MAX_UPDATES_PER_S) : 1;
-  return useStore(playhead, ({ timeS, isPlaying }) =>
-    Math.floor(isPlaying ? timeS - (timeS % stepS) : timeS),
-  );
+  const [, render] = useReducer((count: number) => count + 1, 0);
+  const second = getShownSecond(playhead.getState(), replay);
+  // `useStore` would render inside the animation frame, and make it late. This renders between two frames.
+  useLayoutEffect(() => {
+    const follow = () => getShownSecond(playhead.getState(), replay) !== second && render();
+    follow();
+    return playhead.subscribe(follow);
+  }, [playhead, replay, second]);
+  return second;
 }
 
 export function usePlayhead(replay: Replay | null): Playhead {

@@ -1,6 +1,6 @@
 /** Computes a system's table and the playback of one fault, each in a worker. An edit cancels what is stale. */
 
-import { startTransition, useEffect, useEffectEvent, useState } from 'react';
+import { startTransition, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import type { Table } from '#/course/system/compare';
 import { type Fault, getFaultKey, getRowKey, isSameFault, listFaults } from '#/course/system/fault';
 import type { System } from '#/course/system/system';
@@ -14,6 +14,9 @@ const playClient = createSystemClient();
 /** Finished tables, so that Undo and a return to a system need no new runs. The oldest is first. */
 const finishedRows = new Map<string, readonly Row[]>();
 const MAX_FINISHED = 20;
+const NO_ROWS: readonly Row[] = [];
+/** Rows that arrive within this time are shown together, because each change of the page can make a frame late. */
+const ROW_BATCH_MS = 300;
 
 /** Identifies what a table depends on. Rows refer to parts by id, so renaming one changes nothing. */
 const getTableKey = ({ parts, calls, kinds, users }: System): string =>
@@ -40,29 +43,36 @@ export const findTableRow = (rows: readonly Row[], fault: Fault | null): Row | u
 /** Computes a system's rows, unless they are known or `isWanted` is false. */
 function useRows(system: System, isWanted: boolean) {
   const key = getTableKey(system);
-  const [job, setJob] = useState({ key, rows: [] as readonly Row[], hasFailed: false });
+  const [job, setJob] = useState({ key, rows: NO_ROWS, hasFailed: false });
   const getSystem = useEffectEvent(() => system);
 
   useEffect(() => {
     if (!isWanted || finishedRows.has(key)) return;
     const controller = new AbortController();
     let rows: readonly Row[] = [];
-    const onProgress = (row: Row) => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    function showRows(hasFailed = false): void {
+      clearTimeout(timer);
+      timer = undefined;
+      if (!controller.signal.aborted) startTransition(() => setJob({ key, rows, hasFailed }));
+    }
+    function onProgress(row: Row): void {
       rows = [...rows, row];
-      startTransition(() => setJob({ key, rows, hasFailed: false }));
-    };
+      timer ??= setTimeout(() => showRows(), ROW_BATCH_MS);
+    }
     tableClient.run('reportRows', getSystem(), { signal: controller.signal, onProgress }).then(
       () => {
         finishedRows.set(key, rows);
         for (const oldKey of [...finishedRows.keys()].slice(0, -MAX_FINISHED)) finishedRows.delete(oldKey);
+        showRows();
       },
-      () => controller.signal.aborted || setJob({ key, rows, hasFailed: true }),
+      () => showRows(true),
     );
     return () => controller.abort();
   }, [key, isWanted]);
 
-  const rows = finishedRows.get(key) ?? (job.key === key ? job.rows : []);
-  const rowCount = 1 + listFaults(system).length;
+  const rows = finishedRows.get(key) ?? (job.key === key ? job.rows : NO_ROWS);
+  const rowCount = useMemo(() => 1 + listFaults(system).length, [system]);
   const isDone = rows.length === rowCount;
   return { key, rows, rowCount, isDone, hasFailed: job.key === key && job.hasFailed };
 }
@@ -75,7 +85,11 @@ export function useTable(system: System): TableState {
   if (table.isDone && !isLatest) setShown([system, latest]);
   const before = isLatest ? earlier : latest;
   const old = useRows(before ?? system, before !== undefined && table.isDone);
-  return { ...table, previous: before && old.isDone ? { system: before, rows: old.rows } : null };
+  const previous = useMemo(
+    () => (before && old.isDone ? { system: before, rows: old.rows } : null),
+    [before, old.isDone, old.rows],
+  );
+  return { ...table, previous };
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Draws a system. Each box says what happens if its part fails, and each arrow has its call's order and timeout. */
 
-import { useMemo, useRef } from 'react';
+import { memo, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import { describeLoad } from '#/course/system/describe-checks';
 import { DEFAULT_SLOWDOWN } from '#/course/system/fault';
@@ -59,7 +59,15 @@ const placeBox = (box: Box) =>
 const LINE_LENGTH = 18;
 
 /** Of the two ways to be down, shows the worse, and names it if the other ends differently. */
-function PartVerdicts({ system, part, rows }: { system: System; part: Part; rows: readonly Row[] }) {
+const PartVerdicts = memo(function PartVerdicts({
+  system,
+  part,
+  rows,
+}: {
+  system: System;
+  part: Part;
+  rows: readonly Row[];
+}) {
   if (!isCalled(system, part.id))
     return <span className={styles.uncalled}>Not called, so it has no verdict</span>;
   const hangs = findRow(rows, { type: 'hangs', part: part.id })?.verdict;
@@ -83,19 +91,23 @@ function PartVerdicts({ system, part, rows }: { system: System; part: Part; rows
       />
     </>
   );
-}
+});
 
 /** A part's load against its capacity: with no fault, or with the one that is played. */
-function LoadLine({ part, loads }: { part: Part; loads: readonly PartLoad[] }) {
+const LoadLine = memo(function LoadLine({ part, loads }: { part: Part; loads: readonly PartLoad[] }) {
   const load = loads.find((entry) => entry.part === part.id) as PartLoad;
   return (
     <span className={cx(styles.load, isOverloaded(load) && styles.overloaded)}>
       {!load.isDown && describeLoad(load, 'per s')}
     </span>
   );
-}
+});
 
-function CallLabel({ call, played, playhead }: Pick<DiagramProps, 'played' | 'playhead'> & { call: Call }) {
+const CallLabel = memo(function CallLabel({
+  call,
+  played,
+  playhead,
+}: Pick<DiagramProps, 'played' | 'playhead'> & { call: Call }) {
   const [fromS, toS] = played?.replay?.faultSpan ?? [0, 0];
   const fault = played?.row.fault;
   const isCut = useStore(
@@ -109,7 +121,7 @@ function CallLabel({ call, played, playhead }: Pick<DiagramProps, 'played' | 'pl
       {call.retries > 0 && <span className={styles.retries}>×{call.retries + 1}</span>}
     </>
   );
-}
+});
 
 /** Returns a call's number, if its caller makes several in turn. */
 function getOrder(system: System, call: Call): number | null {
@@ -124,7 +136,13 @@ function nameCall(system: System, call: Call): string {
   return describeCall(system, call) + (order === null ? '' : `, made ${formatOrdinal(order)}`);
 }
 
-function OrderBadge({ system, arrow, isVertical }: { system: System; arrow: Arrow; isVertical: boolean }) {
+interface ArrowProps {
+  system: System;
+  arrow: Arrow;
+  isVertical: boolean;
+}
+
+function OrderBadge({ system, arrow, isVertical }: ArrowProps) {
   const { call, points } = arrow;
   const order = call && getOrder(system, call);
   if (order === null) return null;
@@ -139,13 +157,24 @@ function OrderBadge({ system, arrow, isVertical }: { system: System; arrow: Arro
   );
 }
 
-function getArrowPaths({ points }: Arrow, isVertical: boolean) {
+const ArrowLine = memo(function ArrowLine(props: ArrowProps & { isSelected: boolean }) {
+  const {
+    arrow: { call, points },
+    isVertical,
+    isSelected,
+  } = props;
   const { x, y } = points.at(-1) as Point;
-  return {
-    line: `M${points.map((point) => `${point.x.toFixed(1)} ${point.y.toFixed(1)}`).join('L')}`,
-    head: `M${x} ${y}${isVertical ? 'l-5 -8h10z' : 'l-8 -5v10z'}`,
-  };
-}
+  return (
+    <g className={cx(isSelected && styles.selectedArrow)}>
+      <path
+        className={cx(styles.line, call?.isOptional && styles.optional)}
+        d={`M${points.map((point) => `${point.x.toFixed(1)} ${point.y.toFixed(1)}`).join('L')}`}
+      />
+      <path className={styles.head} d={`M${x} ${y}${isVertical ? 'l-5 -8h10z' : 'l-8 -5v10z'}`} />
+      <OrderBadge {...props} />
+    </g>
+  );
+});
 
 /** Lays a system out again only when its shape changes, because that takes longer than all the rest of an edit. */
 function useLayout(system: System, availableWidth: number) {
@@ -187,21 +216,22 @@ export function Diagram({ system, rows, selection, played, playhead, isPrinting,
       <div ref={setStyle(size(scale))} className={styles.sizer}>
         <div ref={setStyle({ ...size(1), scale: String(scale) })} className={styles.diagram}>
           <svg className={styles.arrows} aria-hidden="true">
-            {arrows.map((arrow) => {
-              const { line, head } = getArrowPaths(arrow, isVertical);
-              const isDashed = arrow.call?.isOptional;
-              return (
-                <g key={arrow.id} className={cx(isSelected('call', arrow.id) && styles.selectedArrow)}>
-                  <path className={cx(styles.line, isDashed && styles.optional)} d={line} />
-                  <path className={styles.head} d={head} />
-                  <OrderBadge system={system} arrow={arrow} isVertical={isVertical} />
-                </g>
-              );
-            })}
+            {arrows.map((arrow) => (
+              <ArrowLine
+                key={arrow.id}
+                system={system}
+                arrow={arrow}
+                isVertical={isVertical}
+                isSelected={isSelected('call', arrow.id)}
+              />
+            ))}
           </svg>
-          {played?.replay && (
-            <Dots layout={layout} scale={scale} replay={played.replay} playhead={playhead} />
-          )}
+          {/* The wrapper stays, because a new sibling would restyle all boxes. */}
+          <div>
+            {played?.replay && (
+              <Dots layout={layout} scale={scale} replay={played.replay} playhead={playhead} />
+            )}
+          </div>
           <button
             type="button"
             ref={placeBox(boxes.get(USERS) as Box)}

@@ -1,6 +1,6 @@
 /** The calls under way, as dots on their arrows. One dot stands for many calls. */
 
-import { useLayoutEffect, useMemo } from 'react';
+import { memo, useLayoutEffect, useMemo, useRef } from 'react';
 import type { Replay, Traffic } from '#/course/system/replay';
 import { circlePath, path, type Shape } from '#/web/drawing/shapes';
 import { useShapeCanvas } from '#/web/stage/motion/use-shape-canvas';
@@ -59,7 +59,12 @@ interface DotsProps {
 }
 
 /** Paints on a canvas, because a change to the DOM on each frame makes a slow CPU walk the whole page. */
-export function Dots({ layout: { arrows, width, height }, scale, replay, playhead }: DotsProps) {
+export const Dots = memo(function Dots({
+  layout: { arrows, width, height },
+  scale,
+  replay,
+  playhead,
+}: DotsProps) {
   const { props, paint } = useShapeCanvas([width, height], scale);
   const flightS = FLIGHT_S * getSpeed(replay);
   const flows = useMemo(
@@ -72,17 +77,23 @@ export function Dots({ layout: { arrows, width, height }, scale, replay, playhea
         .filter(({ sentS }) => sentS <= timeS && sentS >= timeS - flightS)
         .map(({ sentS, type }) => ({ type, at: getPointAt(points, Math.min(1, (timeS - sentS) / flightS)) })),
     );
-    return Object.entries(LOOKS).map(([key, look]) => ({
-      type: 'copies',
-      key: `system ${key}`,
-      shapes: [look],
-      size: [10, 10],
-      points: flying.filter(({ type }) => type === key).map(({ at }) => at),
-    }));
+    return Object.entries(LOOKS).flatMap(([key, look]): Shape[] => {
+      const points = flying.filter(({ type }) => type === key).map(({ at }) => at);
+      return points.length > 0
+        ? [{ type: 'copies', key: `system ${key}`, shapes: [look], size: [10, 10], points }]
+        : [];
+    });
   }
+  // Setting up a canvas is slow, so that waits for the first dot, and stays out of the frame in which a run appears.
+  const hasDrawn = useRef(false);
   useLayoutEffect(() => {
-    paint(draw(playhead.getState().timeS));
-    return playhead.subscribe(({ timeS }) => paint(draw(timeS)));
+    function update(): void {
+      const shapes = draw(playhead.getState().timeS);
+      hasDrawn.current ||= shapes.length > 0;
+      if (hasDrawn.current) paint(shapes);
+    }
+    update();
+    return playhead.subscribe(update);
   });
   return <canvas {...props} className={styles.dots} />;
-}
+});

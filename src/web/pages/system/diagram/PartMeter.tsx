@@ -1,5 +1,6 @@
 /** The line below a part's name: what it is, or during playback, its workers and its queue. */
 
+import { memo } from 'react';
 import { getFailedPart } from '#/course/system/fault';
 import { formatRounded } from '#/course/system/format';
 import { hasWorkers, type Part } from '#/course/system/system';
@@ -34,7 +35,7 @@ const FAULT_LABELS = {
   traffic: null,
 };
 
-export function PartMeter({
+export const PartMeter = memo(function PartMeter({
   part,
   played,
   playhead,
@@ -64,4 +65,4 @@ export function PartMeter({
       <span className={styles.queued}>{frame.queued > 2 && `${formatRounded(frame.queued)} queued`}</span>
     </span>
   );
-}
+});

@@ -11,6 +11,8 @@ interface CallSettingsProps {
   call: Call;
   /** What an example's calls are for is fixed. */
   isExample: boolean;
+  /** Leaves out all but the first fields, so that the click that opens the panel has less to render and lay out. */
+  isOpening: boolean;
   onEdit: (system: System) => void;
   onCut: () => void;
 }
@@ -21,7 +23,7 @@ const EFFECT_OPTIONS = [
   { value: 'keyed', label: 'Changes data, with an idempotency key' },
 ] as const;
 
-export function CallSettings({ system, call, isExample, onEdit, onCut }: CallSettingsProps) {
+function FurtherSettings({ system, call, isExample, onEdit, onCut }: CallSettingsProps) {
   const change = (settings: Partial<Call>) => onEdit(changeCall(system, call.id, settings));
   const isDelivery = getPart(system, call.from).type === 'queue';
   const fallbacks = formatList(listFallbacks(system, call.to).map(({ to }) => getPart(system, to).name));
@@ -32,40 +34,9 @@ export function CallSettings({ system, call, isExample, onEdit, onCut }: CallSet
       label: fallbacks ? `Optional: ask ${fallbacks} instead` : 'Optional: go on without it',
     },
   ];
-  const kinds = system.kinds.filter(({ id }) => !call.skips.includes(id)).map(({ name }) => name);
 
   return (
-    <div className={styles.form}>
-      {isExample && !isDelivery && (
-        <p className={styles.note}>
-          This call is {call.isOptional ? 'optional' : 'required'}
-          {kinds.length < system.kinds.length && `, and only ${formatList(kinds)} makes it`}.
-        </p>
-      )}
-      {getPart(system, call.from).type === 'cache' && (
-        <p className={styles.note}>
-          The cache’s caller makes this call when it gets no entry from the cache.
-        </p>
-      )}
-      <div className={styles.pair}>
-        <SettingField
-          label="Timeout (ms)"
-          setting="timeoutMs"
-          value={call.timeoutMs}
-          onCommit={(timeoutMs) => change({ timeoutMs })}
-        />
-        <SettingField
-          label={isDelivery ? 'Messages at a time' : 'Bulkhead (calls)'}
-          setting="bulkhead"
-          value={call.bulkhead}
-          onCommit={(bulkhead) => change({ bulkhead })}
-        />
-      </div>
-      <p className={styles.note}>
-        {isDelivery
-          ? 'A message that isn’t confirmed within the timeout is delivered again. Each replica takes at most this many messages at a time. 0 means one for each of its workers.'
-          : 'A bulkhead limits how many of these calls can wait at the same time. Further calls fail at once. 0 means no limit.'}
-      </p>
+    <>
       {!isDelivery && (
         <>
           <RetriesField value={call.retries} onChange={(retries) => change({ retries })} />
@@ -130,6 +101,49 @@ export function CallSettings({ system, call, isExample, onEdit, onCut }: CallSet
           </Button>
         )}
       </ButtonRow>
+    </>
+  );
+}
+
+export function CallSettings(props: CallSettingsProps) {
+  const { system, call, isExample, isOpening, onEdit } = props;
+  const change = (settings: Partial<Call>) => onEdit(changeCall(system, call.id, settings));
+  const isDelivery = getPart(system, call.from).type === 'queue';
+  const kinds = system.kinds.filter(({ id }) => !call.skips.includes(id)).map(({ name }) => name);
+
+  return (
+    <div className={styles.form}>
+      {isExample && !isDelivery && (
+        <p className={styles.note}>
+          This call is {call.isOptional ? 'optional' : 'required'}
+          {kinds.length < system.kinds.length && `, and only ${formatList(kinds)} makes it`}.
+        </p>
+      )}
+      {getPart(system, call.from).type === 'cache' && (
+        <p className={styles.note}>
+          The cache’s caller makes this call when it gets no entry from the cache.
+        </p>
+      )}
+      <div className={styles.pair}>
+        <SettingField
+          label="Timeout (ms)"
+          setting="timeoutMs"
+          value={call.timeoutMs}
+          onCommit={(timeoutMs) => change({ timeoutMs })}
+        />
+        <SettingField
+          label={isDelivery ? 'Messages at a time' : 'Bulkhead (calls)'}
+          setting="bulkhead"
+          value={call.bulkhead}
+          onCommit={(bulkhead) => change({ bulkhead })}
+        />
+      </div>
+      <p className={styles.note}>
+        {isDelivery
+          ? 'A message that isn’t confirmed within the timeout is delivered again. Each replica takes at most this many messages at a time. 0 means one for each of its workers.'
+          : 'A bulkhead limits how many of these calls can wait at the same time. Further calls fail at once. 0 means no limit.'}
+      </p>
+      {!isOpening && <FurtherSettings {...props} />}
     </div>
   );
 }

@@ -1,6 +1,6 @@
 /** What one fault does, and why. */
 
-import { useMemo } from 'react';
+import { memo, useMemo } from 'react';
 import { LOADS_TITLE } from '#/course/system/describe-checks';
 import type { Replay } from '#/course/system/replay';
 import { createReport } from '#/course/system/report';
@@ -18,7 +18,7 @@ interface FaultReportProps {
   playhead: Playhead;
 }
 
-export function FaultReport({ system, row, replay, playhead }: FaultReportProps) {
+export const FaultReport = memo(function FaultReport({ system, row, replay, playhead }: FaultReportProps) {
   const { reasons, findings, recovery, checks, loads, assumptions } = useMemo(
     () => createReport(system, row),
     [system, row],
@@ -70,4 +70,4 @@ export function FaultReport({ system, row, replay, playhead }: FaultReportProps)
       )}
     </>
   );
-}
+});

@@ -1,6 +1,6 @@
 /** The rail while a part, a call or the users are selected: their faults, or their settings. */
 
-import { type KeyboardEvent, useEffect, useId, useRef } from 'react';
+import { type KeyboardEvent, useDeferredValue, useEffect, useId, useRef } from 'react';
 import { describeFault, type Fault } from '#/course/system/fault';
 import { isolateName } from '#/course/system/isolate-names';
 import { getCall, getPart, type System } from '#/course/system/system';
@@ -45,7 +45,9 @@ function PlayedRun({
   playhead,
   hasTitle,
 }: SelectionPanelProps & { hasTitle: boolean }) {
-  if (fault === undefined) return null;
+  // The report is most of a panel and comes last in it, so it is mounted in a task of its own.
+  const isDue = useDeferredValue(true, false);
+  if (fault === undefined || !isDue) return null;
   const row = played?.row ?? findRow(rows, fault);
   return (
     <>
@@ -70,14 +72,15 @@ function getTitle(system: System, selection: Selection): string {
   return [from, to].map((id) => isolateName(getPart(system, id).name)).join(' → ');
 }
 
-function PanelBody(props: SelectionPanelProps) {
-  const { system, selection, tab, isExample, fault, onEdit, onSelect, onPlay } = props;
+function PanelBody(props: SelectionPanelProps & { isOpening: boolean }) {
+  const { isOpening, system, selection, tab, isExample, fault, onEdit, onSelect, onPlay } = props;
   if (selection.type === 'call') {
     const settings = (
       <CallSettings
         system={system}
         call={getCall(system, selection.id)}
         isExample={isExample}
+        isOpening={isOpening}
         onEdit={onEdit}
         onCut={() => onPlay({ type: 'cut', call: selection.id })}
       />
@@ -85,7 +88,7 @@ function PanelBody(props: SelectionPanelProps) {
     return (
       <>
         {settings}
-        {fault !== undefined && <PlayedRun {...props} hasTitle />}
+        {fault !== undefined && !isOpening && <PlayedRun {...props} hasTitle />}
       </>
     );
   }
@@ -116,6 +119,8 @@ export function SelectionPanel(props: SelectionPanelProps) {
   const body = useRef<HTMLDivElement>(null);
   const selectionKey = JSON.stringify(selection);
   const hasTabs = selection.type === 'part' || (selection.type === 'users' && !isExample);
+  // From one call to the next, all controls come at once, because they would otherwise blink.
+  const isOpening = useDeferredValue(selection.type, null) !== selection.type;
   const findSelected = () =>
     heading.current
       ?.closest('[data-part=system]')
@@ -172,7 +177,7 @@ export function SelectionPanel(props: SelectionPanelProps) {
         {...(hasTabs && getPanelProps(id, tab, tab))}
         className={styles.body}
       >
-        <PanelBody {...props} />
+        <PanelBody {...props} isOpening={isOpening} />
       </div>
     </div>
   );

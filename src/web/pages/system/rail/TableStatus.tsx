@@ -1,5 +1,6 @@
 /** The foot of the rail: how far the table is, whether it meets the goal, and what the last edit changed. */
 
+import { useMemo } from 'react';
 import { type Change, compareTables } from '#/course/system/compare';
 import { EXAMPLES, type ExampleId, STARTER } from '#/course/system/examples';
 import { describeFault, type Fault, getFaultKey } from '#/course/system/fault';
@@ -68,6 +69,10 @@ export function TableStatus({
   onOpen,
 }: TableStatusProps) {
   const { rows, rowCount, isDone, previous } = table;
+  const changes = useMemo(
+    () => (isDone && previous ? compareTables(previous, { system, rows }) : null),
+    [isDone, previous, system, rows],
+  );
   if (table.hasFailed)
     return (
       <Notice tone="error" title="The simulation couldn’t run" isAnnounced>
@@ -80,7 +85,6 @@ export function TableStatus({
         Simulating {rows.length + 1} of {rowCount} <progress value={rows.length} max={rowCount} />
       </label>
     );
-  const changes = previous && compareTables(previous, { system, rows });
   const isChanged = changes && changes.better.length + changes.worse.length > 0;
   const isMet = goal?.missed.length === 0;
   const failingCall = goal?.failingCall;
