@@ -33,7 +33,7 @@ export default definePlayground({
     {
       id: 'only-waiting',
       text: 'Make “Ask again” pay twice, while “Wait longer” gets its receipt.',
-      hint: 'Set “Delay” to 150 ms. A receipt then takes 300 ms, and only one browser waits that long.',
+      hint: 'Set “Delay” to 150 ms. A receipt then takes 300 ms, so it comes after the retry has left.',
       conclusion: 'Waiting helps if a receipt is only slow. A retry cost $10 more.',
       needs: [
         { row: 'wait', tag: 'right' },

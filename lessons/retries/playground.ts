@@ -19,7 +19,7 @@ export default definePlayground({
     {
       id: 'jitter',
       label: 'Jitter',
-      rule: 'A phone waits a random part of 2 s, then of 4 s, and so on, up to the cap.',
+      rule: 'A retry waits a random part of 2 s, then of 4 s, and so on, up to the cap.',
       params: { backoff: 'full jitter', backoffBaseUs: 2 * second },
     },
   ],

@@ -44,9 +44,9 @@ export default definePlayground({
     },
     {
       id: 'split-spreads-harm',
-      text: 'In “Split ★”, make Shard C reject a comment on a quiet video.',
+      text: 'Make “Split ★” reject a quiet video’s comment that “By video” saves.',
       hint: 'Set “Comments” to 140/s, and “Share on ★” to 70 %. Half of ★ is then too much for Shard C.',
-      conclusion: '“By video” saved it. A split removes no load, and gives the hot key new neighbours.',
+      conclusion: 'A split removes no load, and gives the hot key new neighbours.',
       needs: [
         { row: 'split', tag: 'new-neighbour' },
         { row: 'video', tag: 'right', isSameRequest: true },

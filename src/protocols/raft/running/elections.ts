@@ -53,7 +53,7 @@ function readLeaderless({ leaderlessUs, leaderlessFromUs }: ElectionFacts, nowUs
 
 function describeTimeouts(delayMs: number, spreadMs: number): string {
   const longest = spreadMs > 0 ? ` to ${(TIMEOUT_MS + spreadMs) / 1000}` : '';
-  return `Round trip: ${(2 * delayMs) / 1000} s. Timeouts: Alice 1 s, election 1${longest} s.`;
+  return `Round trip: ${(2 * delayMs) / 1000} s. Timeouts: Alice 1 s, election 1${longest} s (${HEAD_START_MS / 1000} s once, after “Restart the leader”).`;
 }
 
 /** Returns the system with this many servers, all linked to each other. */
