@@ -48,8 +48,8 @@ const Rows = memo(function Rows({ player }: { player: PlaygroundPlayer; revision
     '--lines': system.clientGroups.length,
   };
   return (
-    <>
-      <div className={styles.board} style={counts as CSSProperties} data-part="board">
+    <div className={styles.results} style={counts as CSSProperties}>
+      <div className={styles.board} data-part="board">
         <LastChange player={player} />
         <div className={styles.meterNames} aria-hidden="true">
           <span />
@@ -104,7 +104,7 @@ const Rows = memo(function Rows({ player }: { player: PlaygroundPlayer; revision
         })}
       </div>
       <Caption player={player} />
-    </>
+    </div>
   );
 });
 
