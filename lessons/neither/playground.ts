@@ -36,9 +36,9 @@ export default definePlayground({
       hint: 'Set “Delay” to 150 ms. A receipt then takes 300 ms, so it comes after the retry has left.',
       conclusion: 'Waiting helps if a receipt is only slow. A retry cost $10 more.',
       needs: [
-        { row: 'wait', tag: 'right' },
+        { row: 'again', tag: 'wrong' },
         { row: 'once', tag: 'unknown', isSameRequest: true },
-        { row: 'again', tag: 'wrong', isSameRequest: true },
+        { row: 'wait', tag: 'right', isSameRequest: true },
       ],
       solution: [{ type: 'set', slider: 'delay', value: 150 }],
     },

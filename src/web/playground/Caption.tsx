@@ -3,7 +3,7 @@
 import { useMemo } from 'react';
 import type { Meter, Playground } from '#/course/playground/playground';
 import type { Status } from '#/engine/running/running-system';
-import { ChevronRightIcon, useAnnouncement } from '#/web/ui';
+import { ChevronRightIcon, cx, useAnnouncement } from '#/web/ui';
 import { StatusMark } from './Bars';
 import styles from './Caption.module.css';
 import { formatExplanation } from './format-explanation';
@@ -35,6 +35,11 @@ export function Caption({ player }: { player: PlaygroundPlayer }) {
   // While it runs, a screen reader gets the rows' summary instead.
   const ref = useAnnouncement<HTMLParagraphElement>({ read: () => (explained && !showsLanes ? text : '') });
   const statuses = new Set(session.runs.flatMap(({ outcomes }) => outcomes.map(({ status }) => status)));
+  // A phone shows one strip, and has no room to explain green beside trouble.
+  const isNeededOnPhone = (status: Status) =>
+    status === 'right'
+      ? outcomes.every((outcome) => outcome.status === status)
+      : outcomes.some((outcome) => outcome.status === status);
   const legend = Object.entries(playground.system.statusNames) as [Status, string][];
   return (
     <div className={styles.caption} data-part="caption">
@@ -42,7 +47,7 @@ export function Caption({ player }: { player: PlaygroundPlayer }) {
         {legend.map(
           ([status, name]) =>
             statuses.has(status) && (
-              <span key={status} className={status === 'right' && statuses.size > 1 ? styles.obvious : ''}>
+              <span key={status} className={cx(!isNeededOnPhone(status) && styles.wideOnly)}>
                 <StatusMark status={status} /> {name}
               </span>
             ),
