@@ -26,10 +26,18 @@ export default definePlayground({
   sliders: ['ann-cem', 'loss'],
   meters: [
     { type: 'wrong', label: 'too early' },
-    { type: 'gauge', gauge: 'held', label: 'held back' },
-    { type: 'wait', label: 'Ann’s wait', clients: 'Ann' },
+    { type: 'gauge', gauge: 'held', label: 'held back now' },
+    { type: 'wait', label: 'wait for Ann', clients: 'Ann' },
   ],
   goals: [
+    {
+      id: 'pile-up',
+      text: 'Make a phone in “Causal” hold back two messages.',
+      hint: 'Cut the link between Ann and Cem. Bob still hears from both, and keeps writing.',
+      conclusion: 'A message waits until the phone has all that its writer had seen.',
+      needs: [{ row: 'causal', tag: 'piled up' }],
+      solution: [{ type: 'cut', link: 'Ann-Cem' }],
+    },
     {
       id: 'two-orders',
       text: 'Make two phones in “Causal” show messages in different orders.',
@@ -40,14 +48,6 @@ export default definePlayground({
         { row: 'causal', tag: 'right', isSameRequest: true },
       ],
       solution: [{ type: 'set', slider: 'ann-cem', value: 1500 }],
-    },
-    {
-      id: 'pile-up',
-      text: 'Make a phone in “Causal” hold back two messages.',
-      hint: 'Cut the link between Ann and Cem. Bob still hears from both, and keeps writing.',
-      conclusion: 'A message waits until the phone has all that its writer had seen.',
-      needs: [{ row: 'causal', tag: 'piled up' }],
-      solution: [{ type: 'cut', link: 'Ann-Cem' }],
     },
     {
       id: 'both-others-fail',

@@ -32,8 +32,8 @@ export default definePlayground({
   sliders: ['distance', 'dishes'],
   meters: [
     { type: 'gauge', gauge: 'wait', label: 'wait' },
-    { type: 'gauge', gauge: 'late', label: 'over 1 s' },
-    { type: 'gauge', gauge: 'requests', label: 'requests' },
+    { type: 'gauge', gauge: 'late', label: 'too slow' },
+    { type: 'gauge', gauge: 'requests', label: 'sent' },
   ],
   goals: [
     {

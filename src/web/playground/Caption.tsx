@@ -11,7 +11,7 @@ import type { PlaygroundPlayer } from './playground-player';
 import { Rule } from './Rule';
 import type { Column } from './read-columns';
 
-const SAMPLED: Partial<Record<Meter['type'], string>> = { answered: 'Each percentage', wait: 'Each wait' };
+const SAMPLED: Partial<Record<Meter['type'], string>> = { answered: 'Percentages', wait: 'Waits' };
 
 /** Says which requests the numbers in sight cover. Empty if none of them is of recent requests. */
 function describeSample({ system }: Playground, columns: readonly Column[]): string {
@@ -19,7 +19,7 @@ function describeSample({ system }: Playground, columns: readonly Column[]): str
   const [subject, other] = new Set(inSight.flatMap(({ meter }) => SAMPLED[meter.type] ?? []));
   if (!subject) return '';
   const lines = system.clientGroups.length > 1 ? ' per line' : '';
-  return `${other ? 'Percentages and waits cover' : `${subject} covers`} the last ${system.recentCount} results${lines}.`;
+  return `${other ? 'Percentages and waits' : subject} are averages of the last ${system.recentCount} requests${lines}.`;
 }
 
 /** The session changes in place, so only its parent knows when to draw it again. */
@@ -29,8 +29,8 @@ export function Caption({ player }: { player: PlaygroundPlayer }) {
   const { outcomes } = player.getRun(row);
   // biome-ignore lint/correctness/useExhaustiveDependencies: an explanation can change with later outcomes.
   const text = useMemo(
-    () => (marked ? formatExplanation(marked.explain()) : ''),
-    [marked, outcomes, explained],
+    () => (marked ? formatExplanation(session, marked) : ''),
+    [session, marked, outcomes, explained],
   );
   // While it runs, a screen reader gets the rows' summary instead.
   const ref = useAnnouncement<HTMLParagraphElement>({ read: () => (explained && !showsLanes ? text : '') });

@@ -56,7 +56,7 @@ export const visits: RunningSystem<VisitFacts, VisitTag> = {
   scene: visitsScene,
   lanes: ['web', 'database', 'cache', 'admin'],
   clientGroups: [{ label: 'Visitors', nodes: ['web'] }],
-  statusNames: { right: 'current', unsynced: 'delete pending', error: 'no price', wrong: 'stale' },
+  statusNames: { right: 'current', unsynced: 'not deleted yet', error: 'no price', wrong: 'stale' },
   gapUs: GAP_MS * ms,
   recentCount: RECENT_COUNT,
   getRequests: () => [{ node: 'web', op: { f: 'read' } }],
