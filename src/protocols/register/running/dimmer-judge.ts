@@ -77,7 +77,8 @@ function listReadTags(request: LoggedRequest, { conflict, confirmed, copies }: R
 
 export function createDimmerJudge(report: (outcome: Outcome<DimmerTag>) => void): RunningJudge<DimmerFacts> {
   const log = new RequestLog(SERVERS, HOMES, 0);
-  const progress = new WeakMap<LoggedRequest, Progress>();
+  // Not a WeakMap, whose table keeps the size that it had before a collection.
+  const progress = new Map<LoggedRequest, Progress>();
   /** The values that a server has or may still get, oldest first. */
   let stored: ValueHistory[] = [{ value: 0, write: null, lastStartId: -1, firstEndId: -1, firstToEnd: null }];
   /** The values of the allowed requests that ended last. */
@@ -91,6 +92,7 @@ export function createDimmerJudge(report: (outcome: Outcome<DimmerTag>) => void)
 
   function onInvoked({ op, id }: EntryOf<'invoked'>): void {
     const request = log.findRequest(op) as LoggedRequest;
+    for (const other of progress.keys()) if (!log.findRequest(other.id)) progress.delete(other);
     progress.set(request, { startId: id });
     const text = request.f === 'read' ? 'reading…' : `writing ${request.value}`;
     people = { ...people, [request.client]: { status: null, text } };
