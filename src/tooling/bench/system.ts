@@ -125,13 +125,25 @@ async function measureSmoothness(name: string, page: Page, system: System): Prom
   await devTools.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
   const sampleFrames = (ms: number) => page.evaluate((time) => window.lessonProbes.sampleFrames(time), ms);
   const lateMs = LATE_FACTOR * median(await sampleFrames(1_000));
-  await page.evaluate(() => window.lessonProbes.watchDrag(document.body, 'none'));
   const diagram = page.locator('[data-part=diagram]');
-  await diagram.getByRole('button', { name: new RegExp(`^${system.parts[2]?.name} \\d`) }).click();
-  await diagram.getByRole('button', { name: /→/ }).first().click();
-  await page.getByLabel('Timeout (ms)').fill('900');
+  // Playwright's searches run in the page, where they would count as its tasks. So they all come first.
+  const part = await diagram
+    .getByRole('button', { name: new RegExp(`^${system.parts[2]?.name} \\d`) })
+    .elementHandle();
+  const call = await diagram.getByRole('button', { name: /→/ }).first().elementHandle();
+  await page.evaluate(() => window.lessonProbes.watchDrag(document.body, 'none'));
+  await part?.click();
+  await call?.click();
+  const field = await page.waitForFunction(
+    () =>
+      [...document.querySelectorAll('label')].find(({ textContent }) => textContent?.includes('Timeout (ms)'))
+        ?.control,
+  );
+  await field.asElement()?.fill('900');
   await page.keyboard.press('Enter');
-  await page.locator('button', { hasText: 'Pause' }).waitFor({ state: 'attached' });
+  await page.waitForFunction(() =>
+    [...document.querySelectorAll('button')].some(({ textContent }) => textContent?.includes('Pause')),
+  );
   const framesMs = await sampleFrames(SAMPLE_MS);
   const { tasksMs } = await page.evaluate(() => window.lessonProbes.takeRedraws());
   const lateFraction = framesMs.filter((ms) => ms > lateMs).length / framesMs.length;
