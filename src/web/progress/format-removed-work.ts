@@ -1,23 +1,18 @@
 /** Turns the work from removed features into one text file. */
 
-import { inflateText } from '#/engine/share-links/packed-json';
+import * as z from 'zod/mini';
 import type { Progress } from './progress';
 import { listSavedAttacks, listSavedDesigns } from './removed-work';
 
-/** More than the design editor could save. It bounds what a hostile file can unpack to. */
-const MAX_DESIGN_BYTES = 1_000_000;
+const designSchema = z.object({ name: z.string(), design: z.unknown() });
 
 const formatSection = (heading: string, body: string): string => `# ${heading}\n\n${body}\n`;
 
-/**
- * @param source Any checksum and a dot, and then base64url of a deflated text: a line with the name, and then JSON.
- * A damaged one is kept as it is.
- */
+/** @param source `{ name, design }` as JSON. A damaged one is kept as it is. */
 function formatDesign(source: string): string {
   try {
-    const text = inflateText(source.slice(source.indexOf('.') + 1), MAX_DESIGN_BYTES) ?? '';
-    const [name, ...json] = text.split('\n');
-    return formatSection(`Design: ${name}`, JSON.stringify(JSON.parse(json.join('\n')), null, 2));
+    const { name, design } = designSchema.parse(JSON.parse(source));
+    return formatSection(`Design: ${name}`, JSON.stringify(design, null, 2));
   } catch {
     return formatSection('A design that can’t be read', source);
   }

@@ -7,6 +7,7 @@ import type { PuzzleProgress } from './puzzle-progress';
 import { getQuestionProgress } from './question-progress';
 import { mergeDesigns } from './stored-designs';
 import { formatLocalDate } from './timestamps';
+import { unpackDesigns } from './unpack-designs';
 
 /** A damaged timestamp must still give a date that can be read back. */
 const MAX_DATE_MS = Date.UTC(9999, 0);
@@ -61,5 +62,7 @@ function moveDesigns(progress: Progress): Progress {
 }
 
 /** @param version The format in which `progress` was saved. */
-export const upgradeProgress = (progress: Progress, version: number): Progress =>
-  moveDesigns(version < 6 ? addMarks(progress) : progress);
+export function upgradeProgress(progress: Progress, version: number): Progress {
+  const upgraded = moveDesigns(version < 6 ? addMarks(progress) : progress);
+  return { ...upgraded, designs: unpackDesigns(upgraded.designs) };
+}

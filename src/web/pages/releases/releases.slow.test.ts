@@ -1,5 +1,6 @@
 /** Opens the links and progress files of earlier releases. A link must open its scenario, but need not replay. */
 
+import { inflateRawSync } from 'node:zlib';
 import { lessonLoaders } from 'virtual:lesson-loaders';
 import { finalBreaks, puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
@@ -44,6 +45,14 @@ import { listReleaseLinks, readReleaseFiles } from './releases.fixture';
 const progressFiles = readReleaseFiles('progress.json');
 /** The teaching tool tests its own links, and dares have their tests below. The other two pages are gone. */
 const links = listReleaseLinks(/^(?!assignment|dare|design|exercises)/);
+
+/** Unpacks a saved design with Node's own zlib. One sample is damaged, and must stay as it is. */
+function toPlainJson(source: string): string {
+  if (source === 'broken') return source;
+  const text = inflateRawSync(Buffer.from(source.split('.').at(-1) ?? '', 'base64url')).toString();
+  const [name, json = ''] = text.split('\n');
+  return JSON.stringify({ name, design: JSON.parse(json) });
+}
 
 /** Checks that the Lab applies each step of a link that it keeps. Returns what it says about the run. */
 async function openInLab(hash: string): Promise<string> {
@@ -175,7 +184,7 @@ it('keeps the plays, unfinished cards and design of 2.0.0 through a reload and a
   const exported = JSON.parse((await browser.open()).exportJson());
   for (const [id, { moves, best }] of Object.entries<Record<string, unknown>>(file.puzzles))
     expect(exported.puzzles[id]).toMatchObject({ moves, best });
-  expect(exported.designs).toMatchObject([{ source: file.designs[0].source }]);
+  expect(exported.designs).toMatchObject([{ source: toPlainJson(file.designs[0].source) }]);
 });
 
 it('opens the edited and the won system of 4.0.0', () => {
@@ -235,6 +244,7 @@ it.each(Object.entries(progressFiles))('reads everything in %s', (_, text) => {
     source,
   }));
   delete work.exercises['card-designs'];
+  for (const design of work.designs) design.source &&= toPlainJson(design.source);
   // 3.2.0 saves one case of each drill.
   for (const [id, { solvedCount, ...rest }] of Object.entries<Record<string, unknown>>(work.drills ?? {}))
     if (version === 8) work.drills[id] = { cases: [rest], solvedCount };
@@ -242,9 +252,9 @@ it.each(Object.entries(progressFiles))('reads everything in %s', (_, text) => {
 });
 
 it.each([
-  ['code', 'v1-0-0'],
-  ['designs', 'v1-2-0'],
-])('keeps the side tools’ %s of %s through a lesson, a reload and an export', async (_, release) => {
+  ['code', 'v1-0-0', String],
+  ['designs', 'v1-2-0', toPlainJson],
+])('keeps the %s of %s through a lesson, a reload and an export', async (_, release, migrate) => {
   const text = progressFiles[release] ?? '';
   const drafts = Object.values<{ drafts: { source: string }[] }>(JSON.parse(text).exercises).flatMap(
     ({ drafts }) => drafts,
@@ -255,7 +265,7 @@ it.each([
   await tab.importJson(text);
   tab.update('neither', (lesson) => ({ ...lesson, isDone: true }));
   const exported = (await browser.open()).exportJson();
-  for (const { source } of drafts) expect(exported).toContain(JSON.stringify(source));
+  for (const { source } of drafts) expect(exported).toContain(JSON.stringify(migrate(source)));
 });
 
 it.each(Object.entries(progressFiles))(
