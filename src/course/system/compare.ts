@@ -9,9 +9,9 @@ import { isOverloaded } from './loads';
 import { DAMAGE_TYPES } from './run/damage';
 import type { Measures } from './run/measure';
 import type { Shares } from './run/shares';
+import { isStuck, type Tone } from './symptoms';
 import { getPart, type System } from './system';
 import type { Row } from './table';
-import { isStuck, type Tone } from './verdict';
 
 export interface Table {
   readonly system: System;

@@ -9,9 +9,9 @@ import { formatRate, formatRounded, formatSeconds, formatShare } from './format'
 import { getUnconsumedFullS, getUtilization, isOverloaded, type PartLoad } from './loads';
 import { SHOCK } from './protocol/timing';
 import { isEnough, listTested, MIN_ATTEMPTS, MIN_REQUESTS, type Tally } from './run/tally';
+import { FAILING_SHARE } from './symptoms';
 import { getPart, getTotalPerSecond, isSimulated, MAX_SIMULATED_PER_SECOND, type System } from './system';
 import type { Row } from './table';
-import { FAILING_SHARE } from './verdict';
 
 /** Once queues build up, a run's own numbers differ from these. */
 export const LOADS_TITLE = 'Loads by arithmetic, before any queue builds up';

@@ -7,9 +7,9 @@ import { type Fault, getFailedPart } from './fault';
 import { formatShare, formatWait } from './format';
 import type { Measures } from './run/measure';
 import type { Shares } from './run/shares';
+import { isWorking } from './symptoms';
 import { getCall, getPart, type System } from './system';
 import type { Row } from './table';
-import { isWorking } from './verdict';
 
 export interface Goal {
   /** Shown with the first question, so it gives nothing away. */

@@ -7,8 +7,9 @@ import { formatRate, formatSeconds } from './format';
 import { getUnconsumedFullS, getUtilization, isOverloaded, type PartLoad } from './loads';
 import { isEnough, type Tally } from './run/tally';
 import type { Recovery } from './run/watch-recovery';
+import type { Tone } from './symptoms';
 import { findReachable, getPart, type System } from './system';
-import { BASE_SEVERITY, type Tone, type Verdict } from './verdict';
+import { BASE_SEVERITY, type Verdict } from './verdict';
 
 const createVerdict = (tone: Tone, label: string, extraSeverity = 0): Verdict => ({
   tone,

@@ -22,9 +22,9 @@ import type { Backlog, Measures } from './run/measure';
 import type { Trend } from './run/run-fault';
 import type { Shares } from './run/shares';
 import { getSeconds } from './run/spans';
+import { getSecondsUntilFull, isPermanent, isStuck, isWorking } from './symptoms';
 import { findReachable, getPart, listFallbacks, type System } from './system';
 import type { Row } from './table';
-import { getSecondsUntilFull, isPermanent, isStuck, isWorking } from './verdict';
 
 /** Says what became of one kind of request, as in "80 % failed, 20 % slow". */
 export function describeShares({ count, served, slow, failed, incomplete }: Shares): string {
@@ -188,7 +188,8 @@ function listAssumptions(system: System, { fault, reasons, measures }: Row): str
 function describeOtherRuns({ runs, fault, seed }: Row): string | null {
   const own = runs.flatMap((run) => ('verdict' in run && isSameFault(run.fault, fault) ? run : []));
   const worst = own.find((run) => run.seed === seed);
-  const others = own.filter((run) => run.verdict.key !== worst?.verdict.key);
+  const worstSymptoms = JSON.stringify(worst?.verdict.symptoms);
+  const others = own.filter((run) => JSON.stringify(run.verdict.symptoms) !== worstSymptoms);
   if (others.length === 0) return null;
   const labels = [...new Set(others.map((run) => `“${run.verdict.label}”`))];
   return `Chance decides this: of ${own.length} runs, this one did most harm overall, and ${others.length} ended as ${formatList(labels)}.`;

@@ -13,15 +13,9 @@ import { runShock } from './run/run-shock';
 import { SpanPool } from './run/span-pool';
 import { addTallies, isEnough, type Tally } from './run/tally';
 import type { Recovery } from './run/watch-recovery';
+import { FAILING_SHARE, FEW_FAILING_SHARE } from './symptoms';
 import { isSimulated, type System } from './system';
-import {
-  BASE_SEVERITY,
-  FAILING_SHARE,
-  FEW_FAILING_SHARE,
-  judge,
-  type RunVerdict,
-  type Verdict,
-} from './verdict';
+import { BASE_SEVERITY, judge, type RunVerdict, type Verdict } from './verdict';
 
 /** What one fault does. If it was run with several seeds, `seed`, `measures` and `reasons` are from the worst run. */
 export interface Row {

@@ -37,7 +37,7 @@ it('doesn’t hide a rare kind that always fails behind a frequent one', () => {
   );
 });
 
-it('gives runs the same key if only a time differs, but not if another kind fails', () => {
+it('gives runs the same symptoms if only a time differs, but not if another kind fails', () => {
   const system: System = {
     ...createSystem(1, [app], []),
     kinds: ['v1', 'v2'].map((id) => ({ id, name: id, perSecond: 5, entry: 'app' })),
@@ -50,8 +50,8 @@ it('gives runs the same key if only a time differs, but not if another kind fail
     return judge(system, null, { ...measures, onset: { seconds, shares } });
   };
   expect(judgeOnset(0, 10).label).not.toBe(judgeOnset(0, 200).label);
-  expect(judgeOnset(0, 10).key).toBe(judgeOnset(0, 200).key);
-  expect(judgeOnset(0, 10).key).not.toBe(judgeOnset(1, 10).key);
+  expect(judgeOnset(0, 10).symptoms).toEqual(judgeOnset(0, 200).symptoms);
+  expect(judgeOnset(0, 10).symptoms).not.toEqual(judgeOnset(1, 10).symptoms);
 });
 
 it('is not green just because no request met the fault', () => {

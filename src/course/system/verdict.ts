@@ -1,16 +1,23 @@
 /** Sums up a run in a colour and a few words. */
 
-import { groups, max, mean, min, sum } from 'd3-array';
+import { max, mean, sum } from 'd3-array';
 import { formatList } from '#/engine/text';
-import { type Fault, getFailedPart } from './fault';
+import type { Fault } from './fault';
 import { formatSeconds } from './format';
-import { isolateNames } from './isolate-names';
+import { isolateName } from './isolate-names';
 import { getDamageShare } from './run/damage';
-import type { Backlog, Measures } from './run/measure';
+import type { Measures } from './run/measure';
 import type { Shares } from './run/shares';
-import { getHealthyPerSecond, getPart, type System } from './system';
-
-export type Tone = 'fine' | 'warning' | 'harm' | 'unknown';
+import {
+  type Assessment,
+  assessRun,
+  getSecondsUntilAnyIsFull,
+  type HarmedRequests,
+  isStuck,
+  type Symptom,
+  type Tone,
+} from './symptoms';
+import { getHealthyPerSecond, type System } from './system';
 
 export interface Verdict {
   readonly tone: Tone;
@@ -20,178 +27,73 @@ export interface Verdict {
   readonly severity: number;
 }
 
-export interface RunVerdict extends Verdict {
-  /** Equal for runs whose verdicts differ only in times and counts, which always vary a little. Never shown. */
-  readonly key: string;
-}
+export type RunVerdict = Verdict & Assessment;
 
-/** From these shares on, a kind of request counts as failing, as failing now and then, or as slow. */
-export const FAILING_SHARE = 0.05;
-export const FEW_FAILING_SHARE = 0.01;
-const SLOW_SHARE = 0.05;
-const MANY_INCOMPLETE_SHARE = 0.1;
+const describeLength = (spell: Measures['onset']) => ` for ${formatSeconds(spell?.seconds ?? 0)}`;
 
-/** Failures that end sooner than this are only a warning. */
-const MIN_HARM_S = 5;
-const CHANGES_LOST = 'changes are lost';
-/** An outage can easily last this long, so a verdict names a queue that would be full sooner. */
-const SOON_FULL_S = 3600;
-
-export const isWorking = ({ failed, slow }: Shares): boolean =>
-  failed < FEW_FAILING_SHARE && failed + slow < SLOW_SHARE;
-
-const isFailing = ({ failed }: Shares) => failed >= FAILING_SHARE;
-
-function describeAmount(share: number): string {
-  if (share >= 0.995) return 'all';
-  if (share > 0.5) return 'most';
-  return share >= FAILING_SHARE ? 'some' : 'a few';
-}
-
-/** Says how many requests fail or are slow, and names their kinds unless it is all of them. Null if none is selected. */
-function describeKinds(
+/** Says how many requests fail or are slow, and names their kinds unless it is all of them. */
+function describeRequests(
   system: System,
-  shares: readonly Shares[],
-  status: 'failed' | 'slow',
-  isSelected: (shares: Shares, kind: number) => boolean,
-  suffix = '',
-): string | null {
-  const selected = system.kinds
-    .flatMap(({ name }, index) => {
-      const entry = shares[index] as Shares;
-      return isSelected(entry, index) ? { name, share: entry[status] } : [];
-    })
-    .sort((a, b) => Number(b.share > 0.5) - Number(a.share > 0.5));
-  // A rare kind that mostly fails must not vanish in a frequent one that mostly works.
-  const texts = groups(selected, ({ share }) => share > 0.5).map(([isMost, kinds]) => {
-    const amount = describeAmount((isMost ? Math.min : Math.max)(...kinds.map(({ share }) => share)));
-    const text = `${amount} ${status === 'failed' ? 'fail' : 'slow'}${suffix}`;
-    return kinds.length === shares.length ? text : `${formatList(kinds.map(({ name }) => name))}: ${text}`;
-  });
-  return texts.join('; ') || null;
-}
-
-/** Whether users were still harmed when the run ended, and nothing was improving. */
-export const isStuck = ({ recovery, laterHarmS }: Measures): boolean =>
-  recovery?.type === 'stuck' && laterHarmS > recovery.seconds / 2;
-
-/** Whether a backlog was watched after the repair, and didn't shrink. */
-export const isPermanent = ({ drainS, isEstimate }: Backlog): boolean => isEstimate && drainS === null;
-
-/** Returns the seconds from the fault's end until a backlog would fill its queue. Undefined if it is full, or not growing. */
-export function getSecondsUntilFull(
-  system: System,
-  { part, length, growthPerSecond }: Backlog,
-): number | undefined {
-  const room = getPart(system, part).queueLimit - length;
-  return growthPerSecond > 0 && room > 0 ? room / growthPerSecond : undefined;
-}
-
-/** Returns the worst that can be said of a run, apart from repeated changes. */
-function findWorst(
-  system: System,
-  fault: Fault | null,
+  { phase, status, amount, kinds }: HarmedRequests,
   measures: Measures,
-  formatTime: (seconds: number) => string,
-): readonly [Tone, string] {
-  const { shares, onset, trend, damage, recovery } = measures;
-  if (isStuck(measures)) return ['harm', 'outage goes on'];
-  const worsening = trend && shares.some(({ failed }) => failed < 0.995) ? ', getting worse' : '';
-  const failing = describeKinds(system, shares, 'failed', isFailing);
-  const alsoSlow = describeKinds(system, shares, 'slow', (entry) => !isFailing(entry) && entry.slow > 0.5);
-  // The start and the aftermath are told where they are clearly worse than the steady state.
-  const describeSpell = (spell: readonly Shares[], suffix: string) =>
-    describeKinds(
-      system,
-      spell,
-      'failed',
-      (entry, kind) => {
-        const settled = shares[kind] as Shares;
-        return isFailing(entry) && (!isFailing(settled) || (settled.failed <= 0.5 && entry.failed > 0.5));
-      },
-      suffix,
-    );
-  const spellLength = ` for ${formatTime(onset?.seconds ?? 0)}`;
-  const early = onset && describeSpell(onset.shares, spellLength);
-  const phases = [
-    onset && onset.seconds >= MIN_HARM_S && early,
-    failing && [failing, alsoSlow].filter(Boolean).join('; ') + worsening,
-    measures.laterHarmS >= MIN_HARM_S && describeSpell(measures.laterShares, ' after the repair'),
-  ].filter(Boolean);
-  const isFewFailing = ({ failed }: Shares) => failed >= FEW_FAILING_SHARE;
-  // A spell's length alone would say that the failures end with it.
-  if (phases[0] === early && !failing && shares.some(isFewFailing)) phases.splice(1, 0, 'a few keep failing');
-  if (phases.length > 0) return ['harm', phases.join(', then ')];
-  const isSlow = (entry: Shares) => !isWorking(entry) && (entry.slow >= SLOW_SHARE || !isFewFailing(entry));
-  const lesser = [
-    describeKinds(system, shares, 'slow', isSlow),
-    describeKinds(system, shares, 'failed', isFewFailing),
-  ].filter(Boolean);
-  if (lesser.length > 0) return ['warning', lesser.join('; ') + worsening];
-  const lostShare = getDamageShare(damage, 'lost');
-  if (lostShare >= FAILING_SHARE) return ['warning', CHANGES_LOST];
-  if (trend) return ['warning', 'still getting worse'];
-  if (lostShare > 0) return ['warning', 'a few changes are lost'];
-  if (measures.laterHarmS > 2) return ['warning', 'harm after the repair'];
-  if (measures.backlogs.some(isPermanent)) return ['warning', 'a backlog that stays'];
-  if (measures.backlogs.length > 0) {
-    const fullS = min(measures.backlogs, (backlog) => getSecondsUntilFull(system, backlog)) ?? Infinity;
-    return ['warning', fullS < SOON_FULL_S ? `a backlog, full in ${formatTime(fullS)}` : 'a backlog'];
-  }
-  if (measures.saturatedPart) return ['warning', 'at its limit'];
-  if (onset) {
-    const spell = early ?? describeKinds(system, onset.shares, 'slow', (s) => s.slow > s.failed, spellLength);
-    return ['warning', spell ?? `a few fail${spellLength}`];
-  }
-  if (measures.tally.failedCount > 0) return ['warning', 'a few fail'];
-  if (recovery?.type === 'stuck') return ['warning', 'never fully back'];
-  if (recovery?.type === 'unknown' || shares.some(({ count }) => count === 0))
-    return ['unknown', 'partly simulated'];
-  const incompleteShare = Math.max(
-    measures.incompleteMessages,
-    ...shares.map(({ incomplete }) => incomplete),
-  );
-  if (incompleteShare >= FAILING_SHARE) {
-    // Where no part fails, a few calls are always slower than a short timeout.
-    const isFrequent = incompleteShare >= MANY_INCOMPLETE_SHARE;
-    if (isFrequent && (!fault || fault.type === 'traffic')) return ['warning', 'optional calls fail'];
-    const isOptional = system.calls.some((call) => call.isOptional && call.to === getFailedPart(fault));
-    return ['fine', isOptional ? 'served without it' : 'served, in part'];
-  }
-  if (measures.incompleteOnset)
-    return ['fine', `served, in part for ${formatTime(measures.incompleteOnset.seconds)}`];
-  return ['fine', measures.isAllServed ? 'all served' : 'served, a few slowly'];
+) {
+  const when = { onset: describeLength(measures.onset), settled: '', afterwards: ' after the repair' }[phase];
+  const text = `${amount} ${status === 'failed' ? 'fail' : 'slow'}${when}`;
+  const names = system.kinds.flatMap(({ name }, kind) => (kinds.includes(kind) ? isolateName(name) : []));
+  return names.length === system.kinds.length ? text : `${formatList(names)}: ${text}`;
 }
 
-/** Adds lost and repeated changes to a verdict. They neither hide other harm, nor hide behind it if they are frequent. */
-function addDamage(
-  [tone, worst]: readonly [Tone, string],
-  { damage }: Measures,
-  formatCount: (count: number) => string,
-): readonly [Tone, string] {
-  const hasLosses = getDamageShare(damage, 'lost') >= FAILING_SHARE && worst !== CHANGES_LOST;
-  const label = hasLosses ? `${worst}; ${CHANGES_LOST}` : worst;
-  const share = getDamageShare(damage, 'done twice');
-  if (share >= FEW_FAILING_SHARE) {
-    const repeats = `${describeAmount(share)} done twice`;
-    return ['harm', tone === 'harm' || tone === 'warning' ? `${label}; ${repeats}` : repeats];
+const LABELS = {
+  stuck: 'outage goes on',
+  worsening: 'getting worse',
+  lastingFailures: 'a few keep failing',
+  losses: 'changes are lost',
+  rareLosses: 'a few changes are lost',
+  trend: 'still getting worse',
+  laterHarm: 'harm after the repair',
+  backlog: 'a backlog',
+  permanentBacklog: 'a backlog that stays',
+  saturated: 'at its limit',
+  partialRecovery: 'never fully back',
+  partlySimulated: 'partly simulated',
+  optionalFailures: 'optional calls fail',
+  servedWithoutPart: 'served without it',
+  incomplete: 'served, in part',
+  rareSlowness: 'served, a few slowly',
+  served: 'all served',
+};
+
+function describeSymptom(system: System, symptom: Symptom, measures: Measures): string {
+  switch (symptom.type) {
+    case 'requests':
+      return describeRequests(system, symptom, measures);
+    case 'repeats':
+      return `${symptom.amount} done twice`;
+    case 'rareRepeats':
+      return `${sum(measures.damage, ({ type, count }) => (type === 'done twice' ? count : 0))} done twice`;
+    case 'fillingBacklog':
+      return `a backlog, full in ${formatSeconds(getSecondsUntilAnyIsFull(system, measures))}`;
+    case 'incompleteOnset':
+      return `served, in part${describeLength(measures.incompleteOnset)}`;
+    default:
+      return LABELS[symptom.type];
   }
-  const count = sum(damage, (entry) => (entry.type === 'done twice' ? entry.count : 0));
-  if (count === 0 || tone !== 'fine') return [tone, label];
-  return ['warning', `${label}; ${formatCount(count)} done twice`];
+}
+
+function getSeparator(previous: Symptom | undefined, symptom: Symptom): string {
+  if (!previous) return '';
+  if (symptom.type === 'worsening') return ', ';
+  return 'phase' in previous && 'phase' in symptom && previous.phase !== symptom.phase ? ', then ' : '; ';
 }
 
 export const BASE_SEVERITY: Readonly<Record<Tone, number>> = { fine: 0, unknown: 10, warning: 20, harm: 30 };
 
 /** Judges one run. `qualify-verdict.ts` adds what no single run can show. */
 export function judge(system: System, fault: Fault | null, measures: Measures): RunVerdict {
-  const [tone, label] = addDamage(
-    findWorst(isolateNames(system), fault, measures, formatSeconds),
-    measures,
-    String,
-  );
-  const omitNumber = () => '#';
-  const [, key] = addDamage(findWorst(system, fault, measures, omitNumber), measures, omitNumber);
+  const { tone, symptoms } = assessRun(system, fault, measures);
+  const label = symptoms
+    .map((symptom, i) => getSeparator(symptoms[i - 1], symptom) + describeSymptom(system, symptom, measures))
+    .join('');
   const { shares, onset, damage } = measures;
   const weigh = (all: readonly Shares[]) => mean(all, ({ failed, slow }) => failed + slow / 3) ?? 0;
   const harm = [
@@ -204,5 +106,5 @@ export function judge(system: System, fault: Fault | null, measures: Measures): 
     ),
   ];
   const later = isStuck(measures) ? 2 : Math.min(measures.laterHarmS, 100) / 2000;
-  return { tone, label, key, severity: BASE_SEVERITY[tone] + (max(harm) ?? 0) + later };
+  return { tone, symptoms, label, severity: BASE_SEVERITY[tone] + (max(harm) ?? 0) + later };
 }

@@ -18,13 +18,13 @@ import {
   sliceSent,
 } from '../run/spans';
 import { getKnownUs } from '../run/watch-recovery';
+import { FAILING_SHARE, isStuck, isWorking, type Phase } from '../symptoms';
 import { type Call, getCall, getPart, listCallsFrom } from '../system';
-import { FAILING_SHARE, isStuck, isWorking } from '../verdict';
 import { createExplainer, deduplicateFacts, type Fact } from './facts';
 
 export interface Reason {
   /** `onset` is the fault's first seconds, `afterwards` follows the repair, and `shock` ends the run with a shock. */
-  readonly phase: 'onset' | 'settled' | 'afterwards' | 'shock';
+  readonly phase: Phase | 'shock';
   /** Where its numbers are from. */
   readonly period: Period;
   readonly facts: readonly Fact[];
