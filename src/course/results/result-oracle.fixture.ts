@@ -148,11 +148,14 @@ function findMarkErrors(
   // A node that is down or paused may be drawn blank or out of date.
   const isShown = (subject: Subject) =>
     isInTrace(subject) && view.nodes.some(({ id, status }) => id === subject.node && status === 'running');
+  // An overload's only harm is its failed calls, which are red anyway.
+  const isRed =
+    hasRedMark || (module.meter && marks.some((mark) => 'tone' in mark && mark.tone === 'failed'));
   return [
     ...sceneErrors,
     result.involved.length === 0 && 'is violated, but names no request or effect',
     harm === 'wrong' && !result.involved.every(isInTrace) && 'names a request or effect that the trace lacks',
-    result.involved.some(isShown) && !hasRedMark && 'is violated, but no mark is red',
+    result.involved.some(isShown) && !isRed && 'is violated, but no mark is red',
   ].filter((error) => error !== false);
 }
 

@@ -59,7 +59,7 @@ function drawUsers(run: SceneRun): Mark[] {
   const served = calls.length - unserved.length;
   const moods = getCrowdMoods(CROWD.length, { pleased: served, annoyed: unserved.length });
   const percent = toPercent(served, calls.length);
-  const tone = percent === 100 ? 'ok' : run.mark(unserved, 'failed' as const);
+  const tone = percent === 100 ? 'ok' : 'failed';
   const share = calls.length > 0 ? `${percent} % served` : 'no answers';
   const { userTimeoutUs } = getRunParams<CascadeParams>(view);
   return [
