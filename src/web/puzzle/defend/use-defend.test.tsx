@@ -2,19 +2,20 @@
 import { act, useState } from 'react';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
+import type { Defence } from '#/course/puzzles/defend';
 import { getTrialResults, type SavedPlay } from '#/course/puzzles/solution';
 import type { DefendPuzzle } from '#/course/schema/puzzle';
 import { stopClock } from '#/web/ui/browser.fixture';
 import { render } from '#/web/ui/render.fixture';
 import { type DefendState, useDefend } from './use-defend';
 
-const loaded = await loadCoursePuzzle<DefendPuzzle>('linearizability', 'act-as-one-copy');
+const oneCopy = await loadCoursePuzzle<DefendPuzzle>('linearizability', 'act-as-one-copy');
 const onPendingChange = vi.fn();
 
 let state: DefendState;
 let saved: SavedPlay;
 
-function open(initial: Partial<SavedPlay> = {}): void {
+function open(initial: Partial<SavedPlay> = {}, loaded = oneCopy): void {
   function Host() {
     const [play, onChange] = useState<SavedPlay>({ moves: [], hints: 0, best: null, ...initial });
     saved = play;
@@ -24,7 +25,7 @@ function open(initial: Partial<SavedPlay> = {}): void {
   render(<Host />);
 }
 
-const findFailure = (id: string) => getTrialResults(loaded.solution, id).findIndex(({ holds }) => !holds);
+const findFailure = (id: string) => getTrialResults(oneCopy.solution, id).findIndex(({ holds }) => !holds);
 const findLateFailure = () =>
   state.defences.find(({ id }) => findFailure(id) > 0) ?? expect.fail('No defence fails a later trial.');
 
@@ -64,9 +65,25 @@ test('drops a damaged try at the next one', () => {
 });
 
 test('after a win, the solution is free, and Reset keeps the win', () => {
-  const { moves } = loaded.solution;
+  const { moves } = oneCopy.solution;
   open({ moves, best: moves });
   act(state.showSolution);
   act(state.reset);
   expect(saved).toEqual({ moves: [], hints: 0, best: moves });
+});
+
+test('simulates each stop of a held slider once, and plays a new run on release', async () => {
+  open({}, await loadCoursePuzzle<DefendPuzzle>('cascading', 'stop-the-storm'));
+  const [first, second] = state.defences as [Defence, Defence];
+  function slideTo(defence: Defence) {
+    act(() => state.slide({ ...defence }));
+    expect(state.runs[0].hasEnded).toBe(true);
+    return state.runs[0].player;
+  }
+  const player = slideTo(first);
+  expect(slideTo(second) === player).toBe(false);
+  expect(slideTo(first) === player).toBe(true);
+  act(() => state.releaseSlider(first));
+  expect(state.runs[0].hasEnded).toBe(false);
+  expect(slideTo(first) === player).toBe(false);
 });

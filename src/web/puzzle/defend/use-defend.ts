@@ -88,8 +88,9 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
   const { showing, seenTrials } = flow.context;
   const { defence } = showing;
   const isTesting = flow.matches('testing');
-  const first = useTrial(loaded, showing, puzzle.viewpoint ? 0 : showing.trialIndex) as TrialRun;
-  const second = useTrial(loaded, showing, puzzle.viewpoint ? 1 : null);
+  const isSliding = flow.matches('sliding');
+  const first = useTrial(loaded, showing, puzzle.viewpoint ? 0 : showing.trialIndex, isSliding) as TrialRun;
+  const second = useTrial(loaded, showing, puzzle.viewpoint ? 1 : null, isSliding);
   const runs: readonly [TrialRun, ...TrialRun[]] = second ? [first, second] : [first];
   const playback = combinePlaybacks(runs.map((run) => run.playback));
 

@@ -8,6 +8,7 @@ import { getTrialResults, type LoadedPuzzle } from '#/course/puzzles/solution';
 import { getDayEnding } from '#/course/puzzles/timed-ending';
 import type { DefendPuzzle, Trial } from '#/course/schema/puzzle';
 import type { RunSetup } from '#/engine/runs/record-run';
+import { cacheRuns } from '../playback/cache-runs';
 import { createTimedPlayer } from '../playback/create-timed-player';
 import { type Playback, useMovePlayback, useTimedPlayback } from '../playback/playback';
 import type { Showing } from './defend-machine';
@@ -46,10 +47,16 @@ export function useTrial(
   { puzzle, solution, module }: LoadedPuzzle<DefendPuzzle>,
   showing: Showing,
   index: number | null,
+  isSliding: boolean,
 ) {
+  const prepare = useMemo(() => {
+    const simulate = (showing: Showing, index: number) =>
+      prepareTrial({ puzzle, solution, module }, showing, index);
+    return isSliding ? cacheRuns(simulate, ({ defence }) => defence.id) : simulate;
+  }, [puzzle, solution, module, isSliding]);
   const prepared = useMemo(
-    () => (index === null ? null : prepareTrial({ puzzle, solution, module }, showing, index)),
-    [puzzle, solution, module, showing, index],
+    () => (index === null ? null : prepare(showing, index)),
+    [prepare, showing, index],
   );
   const { attack = null, player = null, stopUs } = prepared ?? {};
   const movePlayback = useMovePlayback(

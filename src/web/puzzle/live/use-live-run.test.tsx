@@ -173,3 +173,18 @@ describe('picking a tool', () => {
     expect(readPlayback()).toEqual([state, atMs]);
   });
 });
+
+test('a drag reuses its latest runs, but neither an old one nor one of an earlier drag', () => {
+  open();
+  function dragTo(atMs: number) {
+    act(() => run.actions.preview(parse(`crash payment from ${atMs}ms`)));
+    expect(run.playback.state).toBe('ended');
+    return run.prepared.player;
+  }
+  const first = dragTo(1);
+  expect([dragTo(2) === first, dragTo(1) === first]).toEqual([false, true]);
+  for (let atMs = 2; atMs < 30; atMs++) dragTo(atMs);
+  const second = dragTo(1);
+  act(() => run.actions.preview(null));
+  expect([second === first, dragTo(1) === second]).toEqual([false, false]);
+});
