@@ -30,17 +30,18 @@ function getAction(element: Element | null): string | null {
   return name.replace(/\d+/g, '');
 }
 
+const isInside = (box: DOMRect | undefined, { x, y }: { x: number; y: number }): boolean =>
+  box !== undefined && box.left < x && x < box.right && box.top < y && y < box.bottom;
+
 function recordTap(press: PointerEvent, click: MouseEvent, target: Element): Tap {
   const offsets = [-MAX_DRIFT_PX, 0, MAX_DRIFT_PX];
-  return {
-    press,
-    click,
-    action: getAction(target),
-    box: target.closest(CONTROLS)?.getBoundingClientRect(),
-    nearbyActions: offsets.flatMap((dx) =>
-      offsets.map((dy) => getAction(document.elementFromPoint(click.x + dx, click.y + dy))),
-    ),
-  };
+  const box = target.closest(CONTROLS)?.getBoundingClientRect();
+  // Each hit test delays the click, and one inside the pressed control would only find that again.
+  const nearbyActions = offsets
+    .flatMap((dx) => offsets.map((dy) => ({ x: click.x + dx, y: click.y + dy })))
+    .filter((point) => !isInside(box, point))
+    .map(({ x, y }) => getAction(document.elementFromPoint(x, y)));
+  return { press, click, action: getAction(target), box, nearbyActions };
 }
 
 function isDoubleTap(first: Tap, press: PointerEvent, click: MouseEvent): boolean {
@@ -50,15 +51,10 @@ function isDoubleTap(first: Tap, press: PointerEvent, click: MouseEvent): boolea
   return press.timeStamp - first.click.timeStamp <= MAX_GAP_MS && driftPx <= MAX_DRIFT_PX;
 }
 
-function hasAppearedSince(
-  { action, box, nearbyActions }: Tap,
-  { x, y }: MouseEvent,
-  target: Element,
-): boolean {
+function hasAppearedSince({ action, box, nearbyActions }: Tap, click: MouseEvent, target: Element): boolean {
   const newAction = getAction(target);
   if (newAction === action) return false;
-  const hasReplacedControl = box && box.left < x && x < box.right && box.top < y && y < box.bottom;
-  return hasReplacedControl || !nearbyActions.includes(newAction);
+  return isInside(box, click) || !nearbyActions.includes(newAction);
 }
 
 /** Guards every click on the page. Call it once. */
