@@ -9,7 +9,7 @@ import { getPart, type System } from './system';
 
 export type Tone = 'fine' | 'warning' | 'harm' | 'unknown';
 
-export type Amount = 'all' | 'most' | 'some' | 'a few';
+type Amount = 'all' | 'most' | 'some' | 'a few';
 
 /** The start of the fault, the rest of it, and the time after the repair. */
 export type Phase = 'onset' | 'settled' | 'afterwards';
