@@ -148,9 +148,9 @@ function findMarkErrors(
   // A node that is down or paused may be drawn blank or out of date.
   const isShown = (subject: Subject) =>
     isInTrace(subject) && view.nodes.some(({ id, status }) => id === subject.node && status === 'running');
+  const isOverload = module.meter && harm === 'stuck';
   // An overload's only harm is its failed calls, which are red anyway.
-  const isRed =
-    hasRedMark || (module.meter && marks.some((mark) => 'tone' in mark && mark.tone === 'failed'));
+  const isRed = hasRedMark || (isOverload && marks.some((mark) => 'tone' in mark && mark.tone === 'failed'));
   return [
     ...sceneErrors,
     result.involved.length === 0 && 'is violated, but names no request or effect',
