@@ -79,6 +79,26 @@ test('“Read why” leads from a win to its explanation, and the outline has it
   await expect(outline(page).locator('a').first()).toHaveText(/, done$/);
 });
 
+test('the quiz hides the outline’s conclusions, and moves none of its links', async ({ page }) => {
+  await page.setViewportSize(DESKTOP);
+  await openLesson(page, 'neither');
+  await puzzleSlider(getByPart(page, 'opening')).press('End');
+  await goToSection(page, 'puzzle-pay-twice');
+  const conclusion = getByPart(outline(page), 'conclusion');
+  await expect(conclusion).toBeVisible();
+  const lastLink = outline(page).getByRole('link').last();
+  const before = await getBox(lastLink);
+  await goToSection(page, 'the-quiz');
+  await expect(conclusion).toBeHidden();
+  expect(await getBox(lastLink)).toEqual(before);
+
+  await page.setViewportSize(PHONE);
+  await goToSection(page, 'the-quiz');
+  await button(page, 'Show the outline').click();
+  await expect(lastLink).toBeVisible();
+  await expect(conclusion).toBeHidden();
+});
+
 test('the outline’s button is a 44 px target, and covers no control of the header', async ({ page, axe }) => {
   await openLesson(page, 'neither');
   for (const width of [320, 390, 560, 700, 1100]) {

@@ -3,7 +3,7 @@
 import { act } from 'react';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { getProgressStore } from '#/web/progress/use-progress';
-import { click, findButton, getElement, readParts } from '#/web/ui/render.fixture';
+import { click, findButton, getElement } from '#/web/ui/render.fixture';
 import { openSite, reload } from './site.fixture';
 
 const SECTION_HEIGHT = 1000;
@@ -16,6 +16,7 @@ const readStatus = () => getElement('[data-part=outline] p > span').textContent;
 const readMinutes = () => Number.parseInt(readStatus(), 10);
 const listTicked = () =>
   listLinks().flatMap(({ hash, textContent }) => (textContent.endsWith(', done') ? hash : []));
+const isConclusionWithheld = () => getElement('[data-part=conclusion]').hasAttribute('inert');
 const showSolution = () => click(findButton('Show me', getElement('#puzzle-pay-in-silence')) as Element);
 
 function scrollToSection(index: number): void {
@@ -63,13 +64,13 @@ test('says where you are, and counts the time down to the end', () => {
   expect(readStatus()).toBe('The end');
 });
 
-test('leaves out the conclusions while an unfinished quiz is in sight', () => {
+test('withholds the conclusions while an unfinished quiz is in sight', () => {
   showSolution();
   scrollToSection(findIndex('#the-quiz'));
-  expect(readParts('conclusion')).toEqual([]);
+  expect(isConclusionWithheld()).toBe(true);
   expect(listTicked()).toEqual(['#puzzle-pay-in-silence']);
   scrollToSection(1);
-  expect(readParts('conclusion')).toHaveLength(1);
+  expect(isConclusionWithheld()).toBe(false);
 });
 
 test('keeps the ticks of a finished lesson that has gained puzzles and questions', () => {

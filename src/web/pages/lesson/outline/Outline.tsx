@@ -74,7 +74,7 @@ export function Outline({ entries, minutes }: OutlineProps) {
       >
         {entries.map((entry, i) => {
           const status = statuses[i];
-          const conclusion = entry.kind === 'puzzle' && status === 'done' && !isAnswering && entry.conclusion;
+          const conclusion = entry.kind === 'puzzle' && status === 'done' && entry.conclusion;
           return (
             <li key={entry.anchor} data-status={status}>
               <a
@@ -96,6 +96,7 @@ export function Outline({ entries, minutes }: OutlineProps) {
                   href={`#${conclusion.anchor}`}
                   className={styles.conclusion}
                   data-part="conclusion"
+                  inert={isAnswering}
                   onClick={close}
                 >
                   {conclusion.title}
