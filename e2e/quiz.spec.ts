@@ -1,13 +1,15 @@
 // A lesson's quiz: loading, order, saved plays and printing.
 
+import type { Route } from '@playwright/test';
 import { button, getByPart, openLesson, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
 import { pointerDriver } from './support/input-driver';
 import { revealPuzzle, solveFirstLessonPuzzles } from './support/lesson-puzzles';
 import { listArticlePuzzleIds } from './support/lesson-slugs';
 import { goToSection } from './support/outline';
-import { answerCorrectly, answerIncorrectly, goToNextStep, quizPanel } from './support/quiz';
+import { answerCorrectly, answerIncorrectly, completeQuiz, goToNextStep, quizPanel } from './support/quiz';
 import { loadQuiz } from './support/responses';
+import { getBox } from './support/stage';
 
 for (const size of [
   { width: 390, height: 664 },
@@ -26,6 +28,45 @@ for (const size of [
     await expect(quizPanel(page).locator('[data-option]').last()).toBeInViewport({ ratio: 0.99 });
   });
 }
+
+test('a reload shows the result and Next together, and Next stays still', { tag: '@firefox' }, async ({
+  page,
+}) => {
+  await openLesson(page, 'neither');
+  await completeQuiz(page, pointerDriver(page));
+  const next = page.locator('a[rel=next]');
+  const measureGap = async () => Math.round((await getBox(next)).y - (await getBox(quizPanel(page))).y);
+  for (const size of [
+    { width: 390, height: 664 },
+    { width: 1366, height: 650 },
+    { width: 1440, height: 900 },
+  ]) {
+    await page.setViewportSize(size);
+    for (const [part, block] of [
+      [getByPart(page, 'quiz'), 'start'],
+      [next, 'center'],
+    ] as const) {
+      await part.evaluate((element, block) => element.scrollIntoView({ block }), block);
+      const gap = await measureGap();
+      await page.reload();
+      await quizPanel(page).waitFor();
+      await expect.poll(measureGap).toBe(gap);
+      await expect(next).toBeInViewport();
+      await expect(quizPanel(page)).toBeInViewport();
+    }
+  }
+
+  const download = new Promise<Route>((resolve) => page.route('**/QuizResult-*.js', resolve));
+  const gap = await measureGap();
+  await page.reload({ waitUntil: 'commit' });
+  await page.getByText('To complete this lesson, finish its puzzles at any time.').waitFor();
+  await waitForPage(page);
+  await next.evaluate((element) => element.scrollIntoView({ block: 'center' }));
+  const { y } = await getBox(next);
+  await (await download).continue();
+  await expect.poll(measureGap).toBe(gap);
+  expect((await getBox(next)).y).toBeCloseTo(y, -1);
+});
 
 test('wins survive a reload', async ({ page }) => {
   await openLesson(page, 'neither');

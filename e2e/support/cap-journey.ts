@@ -127,13 +127,9 @@ export async function finishCapLesson(page: PortablePage, baseUrl: string): Prom
 
   await page.reload();
   await expectText(page, 'html[data-hydrated]');
-  const readNextTop = () =>
-    page.evaluate(`Math.round(document.querySelector('a[rel=next]').getBoundingClientRect().top + scrollY)`);
-  const nextTop = await readNextTop();
-  await expectText(page, '[data-part=quiz-result]');
-  expect(await readNextTop(), 'the place of Next, once the result has loaded').toBe(nextTop);
   await expectInView(page, '[data-part=quiz-result]');
   await expectText(page, '[data-part=lesson-end]', 'You have finished this lesson.');
+  await expectInView(page, 'a[rel=next]');
   await click(page, 'a[rel=next]');
   await expectInView(page, 'h1', 'PACELC');
 
