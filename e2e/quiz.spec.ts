@@ -29,9 +29,9 @@ for (const size of [
   });
 }
 
-test('a reload shows the result and Next together, and Next stays still', { tag: '@firefox' }, async ({
-  page,
-}) => {
+test('a reload shows the result and Next together, and Next stays still', {
+  tag: ['@slow', '@firefox'],
+}, async ({ page }) => {
   await openLesson(page, 'neither');
   await completeQuiz(page, pointerDriver(page));
   const next = page.locator('a[rel=next]');
