@@ -69,6 +69,17 @@ test('after a reload, prefers the last position to the anchor, even if no scroll
   expect([scrollY, history.scrollRestoration]).toEqual([1000, 'manual']);
 });
 
+test('keeps the saved paragraph if the browser reports its own restoration during a reload', () => {
+  const page = render(<Article />);
+  scrollTo({ top: 1000 });
+  dispatchEvent(new Event('pagehide'));
+  page.rerender(<Article growth={300} />);
+  trackListeners(watchScroll);
+  scrollAndReport(1000);
+  restoreScrollAfterLoad(true);
+  expect(scrollY).toBe(1300);
+});
+
 test.each([
   [true, 3200],
   [false, 3000],

@@ -35,7 +35,7 @@ export function watchScroll(): void {
   positions = readPositions();
   visibleEntryKey = getEntryKey();
   history.scrollRestoration = 'manual';
-  addEventListener('scroll', recordPosition, { passive: true });
+  addEventListener('scroll', recordScroll, { passive: true });
   addEventListener('toggle', recordPosition, { capture: true });
   // A landmark can be a text that the learner has entered.
   addEventListener('faultline:deleted', () => positions.clear());
@@ -48,6 +48,11 @@ export function watchScroll(): void {
   addEventListener('pageshow', () => {
     history.scrollRestoration = 'manual';
   });
+}
+
+function recordScroll(): void {
+  // After a reload, the browser returns to the same pixel, where other text may stand now. That isn't the reader's move.
+  if (scrollY !== positions.get(visibleEntryKey)?.top) recordPosition();
 }
 
 function recordPosition(): void {
