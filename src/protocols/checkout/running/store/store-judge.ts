@@ -200,6 +200,8 @@ export function createStoreJudge(
       if (purchase.callCount++ === 0) Object.assign(purchase, { isHeld: true, hasWorker: true });
       if (kind === 'charge') purchase.charges = addCall(purchase.charges, flight);
       else purchase.ships = addCall(purchase.ships, flight);
+      // No answer will tell when the shop drops an order from the background, and it never sends this again.
+      if (kind === 'ship' && !purchase.hasWorker && !params.outbox) purchase.isHeld = false;
     } else if (delivered) delivered.reply = flight;
     judge(purchase, sent.at);
   }
