@@ -27,7 +27,7 @@ export default definePlayground({
   meters: [
     { type: 'gauge', gauge: 'old', label: 'saw old price' },
     { type: 'gauge', gauge: 'failed', label: 'got no price' },
-    { type: 'gauge', gauge: 'wait', label: 'recent wait' },
+    { type: 'wait', label: 'recent wait' },
   ],
   goals: [
     {

@@ -1,16 +1,17 @@
 import { cross, mean, range, rollup } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import type { EndlessRun } from '#/engine/running/endless-run';
 import {
   createChangeSource,
   listFinalOutcomes,
   playRandomly,
+  type RecordedRun,
   recordSession,
 } from '#/engine/running/random-play.fixture';
+import type { Slider } from '#/engine/running/running-system';
 import { getLinkId, KEPT_GAPS } from '#/engine/running/session';
 import { traceMessages } from '#/engine/running/trace-oracle.fixture';
-import { resizePlayground, startSession } from './playground';
-import { PLAYGROUNDS } from './playgrounds.fixture';
+import { type Meter, resizePlayground, startSession } from './playground';
+import { getPlayground, PLAYGROUNDS } from './playgrounds.fixture';
 import { readLanes } from './read-lanes';
 import { readMeter } from './read-meter';
 import { formatSettings, parseSettings } from './settings-link';
@@ -32,8 +33,56 @@ it.each(LARGER)('the playground of %s starts healthy, and has its lesson’s sli
   expect(Object.keys(playground.system.sliders)).toEqual(expect.arrayContaining([...playground.sliders]));
 });
 
+it('doesn’t rank the design that fails slowest as the best', () => {
+  const playground = getPlayground('cascading');
+  const session = startSession(playground);
+  session.apply({ type: 'set', slider: 'work', value: 180 });
+  const shares = range(60).map(() => {
+    session.advance(session.nowUs + playground.system.gapUs / 2);
+    return readMeter({ type: 'answered', label: 'served' }, session).map(({ value }) => value);
+  });
+  expect(shares.filter(([retries, budget]) => Number(retries) > Number(budget))).toEqual([]);
+  expect(shares.at(-1)).toEqual([0, 0, 0]);
+});
+
 describe.each([...PLAYGROUNDS, ...LARGER])('the playground of %s', (_, playground) => {
   const { system, rows, meters } = playground;
+
+  /** Counts from the last move of a slider that the row owns. */
+  function countWrong(recorded: RecordedRun, row: number): number {
+    const own = (rows[row]?.ownSliders ?? []).flatMap((id) => system.sliders[id]?.getCommands(1) ?? []);
+    const isOwn = (param: string) => own.some((command) => command.verb === 'set' && command.param === param);
+    const fromUs =
+      recorded.trace.findLast(
+        (entry) => entry.type === 'command' && entry.command.verb === 'set' && isOwn(entry.command.param),
+      )?.at ?? 0;
+    return listFinalOutcomes(recorded).filter(
+      ({ startUs, status }) => startUs >= fromUs && status === 'wrong',
+    ).length;
+  }
+
+  /** Rebuilds from the traces which requests a rate is of. */
+  function listCompared(runs: readonly RecordedRun[], nowUs: number, changedAtUs: number, clients?: string) {
+    const groups = system.clientGroups.filter(({ label }) => label === (clients ?? label));
+    const keptFromUs = (Math.floor(nowUs / system.gapUs) + 1 - KEPT_GAPS) * system.gapUs;
+    const finals = runs.map((run) => new Map(listFinalOutcomes(run).map((outcome) => [outcome.id, outcome])));
+    const settled = runs.map(({ trace }, row) => {
+      const calls = trace
+        .filter((entry) => entry.type === 'invoked')
+        .filter(
+          ({ at, node }) => at >= changedAtUs && groups.some(({ nodes }) => nodes.includes(node ?? '')),
+        );
+      const waitingUs = calls.find(({ op }) => !finals[row]?.has(op))?.at ?? Infinity;
+      return calls.filter(({ at }) => at >= keptFromUs && at < waitingUs);
+    });
+    const recent = groups.flatMap(({ nodes }) =>
+      (settled[0] ?? [])
+        .filter(({ node }) => nodes.includes(node ?? ''))
+        .filter(({ op }) => settled.every((calls) => calls.some((call) => call.op === op)))
+        .slice(-system.recentCount),
+    );
+    return finals.map((outcomes) => recent.flatMap(({ op }) => outcomes.get(op) ?? []));
+  }
 
   it('shows the numbers that its outcomes give, and can draw every request', () => {
     for (const seed of range(6)) {
@@ -43,36 +92,20 @@ describe.each([...PLAYGROUNDS, ...LARGER])('the playground of %s', (_, playgroun
       for (const _ of range(12)) {
         session.apply(drawChange());
         wait(drawWaitUs());
-        for (const [[row, recorded], meter] of cross(runs.entries(), meters)) {
+        for (const meter of meters) {
           // A system's own test checks its gauges.
           if (meter.type === 'gauge') continue;
-          const own = (rows[row]?.ownSliders ?? []).flatMap((id) => system.sliders[id]?.getCommands(1) ?? []);
-          const isOwn = (param: string) =>
-            own.some((command) => command.verb === 'set' && command.param === param);
-          const fromUs =
-            recorded.trace.findLast(
-              (entry) =>
-                entry.type === 'command' && entry.command.verb === 'set' && isOwn(entry.command.param),
-            )?.at ?? 0;
-          const ended = listFinalOutcomes(recorded).filter(({ startUs }) => startUs >= fromUs);
-          const keptFromUs = (Math.floor(session.nowUs / system.gapUs) + 1 - KEPT_GAPS) * system.gapUs;
-          const clients = 'clients' in meter ? meter.clients : undefined;
-          const recent = system.clientGroups
-            .filter(({ label }) => label === (clients ?? label))
-            .flatMap(({ nodes }) =>
-              ended
-                .filter(({ node, startUs }) => nodes.includes(node ?? '') && startUs >= keptFromUs)
-                .sort((a, b) => a.startUs - b.startUs)
-                .slice(-system.recentCount),
-            );
-          const answered = recent.filter(({ status }) => ['right', 'unsynced', 'wrong'].includes(status));
-          const expected = {
-            wrong: ended.filter(({ status }) => status === 'wrong').length,
-            answered: recent.length > 0 ? (100 * answered.length) / recent.length : undefined,
-            wait: mean(answered, ({ startUs, endUs }) => (endUs - startUs) / 1000),
-          }[meter.type];
-          const { value } = readMeter(meter, system, session.runs[row] as EndlessRun);
-          expect(value).toBe(expected === undefined ? null : Math.round(expected));
+          const expected = runs.map((recorded, row) => {
+            if (meter.type === 'wrong') return countWrong(recorded, row);
+            const compared = listCompared(runs, session.nowUs, session.changedAtUs, meter.clients)[row] ?? [];
+            const answered = compared.filter(({ status }) => ['right', 'unsynced', 'wrong'].includes(status));
+            const exact =
+              meter.type === 'wait'
+                ? mean(answered, ({ startUs, endUs }) => (endUs - startUs) / 1000)
+                : mean(compared, (outcome) => 100 * Number(answered.includes(outcome)));
+            return exact === undefined ? null : Math.round(exact);
+          });
+          expect(readMeter(meter, session).map(({ value }) => value)).toEqual(expected);
         }
       }
       for (const run of session.runs)
@@ -90,16 +123,30 @@ describe.each([...PLAYGROUNDS, ...LARGER])('the playground of %s', (_, playgroun
       const session = startSession(playground);
       for (const node of Object.keys(system.crashable)) session.apply({ type: 'crash', node });
       session.advance(session.nowUs + 2 * KEPT_GAPS * system.gapUs);
-      for (const run of session.runs)
+      for (const [row, run] of session.runs.entries())
         for (const { label, nodes } of system.clientGroups) {
           const isServed = run.outcomes.some(
             ({ node, status }) => nodes.includes(node ?? '') && status === 'right',
           );
-          expect(readMeter({ type: 'wait', label, clients: label }, system, run).value !== null).toBe(
+          expect(readMeter({ type: 'wait', label, clients: label }, session)[row]?.value !== null).toBe(
             isServed,
           );
         }
     });
+
+  it('shows no rate or wait of the requests before a change', () => {
+    const session = startSession(playground);
+    const [slider = '', { min, max, defaultValue }] = Object.entries(system.sliders)[0] as [
+      string,
+      Slider,
+    ];
+    session.apply({ type: 'set', slider, value: defaultValue === max ? min : max });
+    const isOfRequests = (meter: Meter) =>
+      meter.type === 'gauge' ? system.gauges[meter.gauge]?.requestCount : meter.type !== 'wrong';
+    for (const meter of meters.filter(isOfRequests))
+      expect(readMeter(meter, session).map(({ text }) => text)).toEqual(rows.map(() => '–'));
+    expect(session.changedAtUs).toBe(session.nowUs);
+  });
 
   it('names every status, and ends every request in time', () => {
     for (const seed of range(6)) {

@@ -93,9 +93,12 @@ function checkGoal(playground: Playground, goal: Goal): string[] {
 function checkRows(playground: Playground): string[] {
   const { system, rows, meters, goals } = playground;
   const healthy = startSession(playground);
-  const sessions = [healthy, ...goals.flatMap((goal) => solveGoal(playground, goal) ?? [])];
-  const columns = sessions.flatMap(({ runs }) =>
-    meters.map((meter) => runs.map((run) => readMeter(meter, system, run).value ?? Infinity)),
+  const solved = goals.flatMap((goal) => solveGoal(playground, goal) ?? []);
+  const columns = [healthy, ...solved].flatMap((session) =>
+    range(PATIENCE_GAPS).flatMap(() => {
+      session.advance(session.nowUs + system.gapUs);
+      return meters.map((meter) => readMeter(meter, session).map(({ value }) => value ?? Infinity));
+    }),
   );
   const isHealthy = healthy.runs.every(({ outcomes }) => outcomes.every(({ status }) => status === 'right'));
   const problems = rows.flatMap(({ id }, index) => {

@@ -15,14 +15,16 @@ export interface Column {
 
 /** @param previous The columns last read from this session, if any. */
 export function readColumns(
-  { meters, system }: Playground,
-  { runs }: Session,
+  { meters }: Playground,
+  session: Session,
   previous?: readonly Column[],
 ): Column[] {
   return meters.map((meter, index) => {
-    const readings = runs.map((run) => readMeter(meter, system, run));
+    const readings = readMeter(meter, session);
     const expected = previous ? previous[index]?.unchangedText : readings[0]?.text;
-    const isUnchanged = readings.every(({ text, tone }) => tone === 'plain' && text === expected);
+    // After a change, all rows are blank until they have ended the same request.
+    const isBlank = readings.every(({ value, tone }) => value === null && tone === 'plain');
+    const isUnchanged = isBlank || readings.every(({ text, tone }) => tone === 'plain' && text === expected);
     return { meter, readings, unchangedText: isUnchanged ? (expected ?? null) : null };
   });
 }

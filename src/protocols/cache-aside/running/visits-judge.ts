@@ -3,7 +3,7 @@
 import { asMessage } from '#/engine/contracts/selectors';
 import { getMessageKey } from '#/engine/running/message-key';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
-import type { Entry, EntryOf, Micros } from '#/engine/sim';
+import type { Entry, EntryOf } from '#/engine/sim';
 import { type CacheMessages, type CacheParams, INITIAL_PRICE } from '../types';
 import {
   type CacheContents,
@@ -29,12 +29,8 @@ export interface VisitFacts {
   readonly oldCount: number;
   /** Visitors who got no price. */
   readonly failedCount: number;
-  /** How long the latest visitors who got a price waited for it. */
-  readonly waitsUs: readonly Micros[];
   readonly latest: { readonly price: number | undefined; readonly status: Status } | null;
 }
-
-export const RECENT_COUNT = 12;
 
 function getStatus({ change, confirmedPrice }: Visit, price: number | undefined): Status {
   if (price === undefined) return 'error';
@@ -68,7 +64,6 @@ export function createVisitsJudge(
   let contentsBeforeSet: CacheContents = contents;
   let oldCount = 0;
   let failedCount = 0;
-  let waitsUs: readonly Micros[] = [];
   let latest: VisitFacts['latest'] = null;
 
   const findVisit = ({ sent }: Flight) => visits.get((sent.body as { id?: string }).id ?? '');
@@ -138,7 +133,6 @@ export function createVisitsJudge(
     const isOld = status === 'wrong' || status === 'unsynced';
     if (isOld) oldCount++;
     if (price === undefined) failedCount++;
-    else waitsUs = [...waitsUs.slice(1 - RECENT_COUNT), end.at - visit.invoked.at];
     latest = { price, status };
     const { op: id, node, at: startUs } = visit.invoked;
     const tags = listTags(visit, status);
@@ -173,7 +167,6 @@ export function createVisitsJudge(
       isChanging: changes.sent !== undefined && !changes.sent.deletion,
       oldCount,
       failedCount,
-      waitsUs,
       latest,
     }),
   };

@@ -146,7 +146,6 @@ it('says only what the raw trace shows, in its outcomes, tags, numbers and sente
   for (const { trace, outcomes } of runs) {
     let oldCount = 0;
     let failedCount = 0;
-    const waitsUs: number[] = [];
     for (const [outcome, text] of outcomes) {
       const { id, node, status, moment } = outcome;
       const { price, isOld, isOutdated, tags, claims } = readRequest(trace.slice(0, moment.view.entries), id);
@@ -154,8 +153,7 @@ it('says only what the raw trace shows, in its outcomes, tags, numbers and sente
       for (const name of [...claims.map(([{ source }]) => source), ...Object.keys(tags)]) known.add(name);
       if (node !== 'web') continue;
       oldCount += Number(isOld);
-      if (price) waitsUs.push(outcome.endUs - outcome.startUs);
-      else failedCount++;
+      if (!price) failedCount++;
       expect(text.includes('The price rose')).toBe(isOutdated);
       expect([status === 'error', ['unsynced', 'wrong'].includes(status)]).toEqual([!price, isOld]);
       expect(outcome.listTags().slice(1)).toEqual(
@@ -164,7 +162,6 @@ it('says only what the raw trace shows, in its outcomes, tags, numbers and sente
       expect(moment.facts as VisitFacts).toMatchObject({
         oldCount,
         failedCount,
-        waitsUs: waitsUs.slice(-12),
         latest: { price, status },
       });
       for (const tag of outcome.listTags()) seen.add(tag);

@@ -1,6 +1,5 @@
 /** A shop whose visitors keep reading one price. Its designs differ in `ttlUs` and `design`. */
 
-import { mean } from 'd3-array';
 import { createLossSlider, formatMs } from '#/engine/running/network-sliders';
 import type { Reading, Request, RunningSystem } from '#/engine/running/running-system';
 import { constantLatency, link } from '#/engine/scenario/builders';
@@ -11,7 +10,7 @@ import { cacheAside } from '..';
 import scenario from '../scenarios/caches';
 import type { CacheDisk, CacheMessages, CacheParams } from '../types';
 import { roles } from './roles';
-import { createVisitsJudge, RECENT_COUNT, type VisitFacts, type VisitTag } from './visits-judge';
+import { createVisitsJudge, type VisitFacts, type VisitTag } from './visits-judge';
 import { visitsScene } from './visits-scene';
 
 const GAP_MS = 400;
@@ -58,7 +57,7 @@ export const visits: RunningSystem<VisitFacts, VisitTag> = {
   clientGroups: [{ label: 'Visitors', nodes: ['web'] }],
   statusNames: { right: 'current', unsynced: 'not deleted yet', error: 'no price', wrong: 'stale' },
   gapUs: GAP_MS * ms,
-  recentCount: RECENT_COUNT,
+  recentCount: 12,
   getRequests: () => [{ node: 'web', op: { f: 'read' } }],
   actions: {
     // It has no requests, so that the visitors keep coming.
@@ -76,12 +75,6 @@ export const visits: RunningSystem<VisitFacts, VisitTag> = {
   gauges: {
     old: { isTotal: true, read: ({ oldCount }) => readCount(oldCount, 'failed') },
     failed: { isTotal: true, read: ({ failedCount }) => readCount(failedCount, 'waiting') },
-    wait: {
-      read({ waitsUs }) {
-        const value = waitsUs.length > 0 ? Math.round(Number(mean(waitsUs)) / ms) : null;
-        return { value, text: value === null ? '–' : formatMs(value), tone: 'plain' };
-      },
-    },
   },
   sliders: {
     query: {

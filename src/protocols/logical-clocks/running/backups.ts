@@ -91,7 +91,7 @@ export const backups: RunningSystem<BackupFacts, BackupTag> = {
   getRequests: (index) => (index > 0 ? [{ node: 'shop', op: { f: 'order', value: 'pizza' } }] : []),
   actions: {},
   gauges: {
-    error: { read: readError },
+    error: { requestCount: 1, read: readError },
     rejected: {
       isTotal: true,
       read: ({ rejectedCount: value }) => ({

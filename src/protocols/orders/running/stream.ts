@@ -102,8 +102,11 @@ export function createStream(story: Story): RunningSystem<StreamFacts, StreamTag
       unknown: createTotal('unknown', 'waiting'),
       repeats: createTotal('repeats', 'plain'),
       overdue: { read: ({ overdueCount }) => readCount(overdueCount, 'waiting') },
-      'longest-wait': { read: ({ endedWaitsUs }) => readDuration(max(endedWaitsUs)) },
-      wait: { read: (facts, nowUs) => readWait(facts, nowUs - WAIT_GAPS * gapUs) },
+      'longest-wait': {
+        requestCount: MAX_PENDING,
+        read: ({ endedWaitsUs }) => readDuration(max(endedWaitsUs)),
+      },
+      wait: { requestCount: MAX_PENDING, read: (facts, nowUs) => readWait(facts, nowUs - WAIT_GAPS * gapUs) },
     },
     sliders,
     crashable: { server: [36, 0] },

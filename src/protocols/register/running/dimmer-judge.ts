@@ -11,7 +11,6 @@ import { greatest } from 'd3-array';
 import { asMessage } from '#/engine/contracts/selectors';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { EntryOf } from '#/engine/sim';
-import { ms } from '#/engine/units';
 import { type Cell, readCell } from '../cell';
 import type { RegisterMessages } from '../types';
 import { explainRequest, type Proof, type ReadVerdict } from './explain-dimmer';
@@ -39,8 +38,6 @@ export interface DimmerFacts {
   readonly copies: Readonly<Record<string, number>>;
   /** Each person's latest request. The status is null while they wait. */
   readonly people: Readonly<Record<string, { readonly status: Status | null; readonly text: string }>>;
-  /** How long each person's last request took. Null if it got no answer. */
-  readonly waitsMs: Readonly<Record<string, number | null>>;
 }
 
 /** The write of a value and its allowed reads. Moments are ids of entries. */
@@ -85,7 +82,6 @@ export function createDimmerJudge(report: (outcome: Outcome<DimmerTag>) => void)
   let ended: ValueHistory[] = [];
   let confirmed: LoggedRequest | undefined;
   let people: DimmerFacts['people'] = {};
-  let waitsMs: DimmerFacts['waitsMs'] = {};
 
   const getCopy = (server: string) => Number(readCell(log.cells[server] as Cell));
   const getCopies = () => ({ A: getCopy('A'), B: getCopy('B') });
@@ -163,7 +159,6 @@ export function createDimmerJudge(report: (outcome: Outcome<DimmerTag>) => void)
     const failure = isRead ? 'no value' : 'unknown';
     const text = answered ? `${isRead ? 'read' : 'wrote'} ${answered.value}` : failure;
     people = { ...people, [request.client]: { status, text } };
-    waitsMs = { ...waitsMs, [request.client]: answered ? Math.round((at - request.startUs) / ms) : null };
     report({
       id: request.id,
       node: request.client,
@@ -183,6 +178,6 @@ export function createDimmerJudge(report: (outcome: Outcome<DimmerTag>) => void)
       else if (entry.type === 'delivered') onDelivered(entry);
       else if (entry.type === 'completed') onCompleted(log.findRequest(entry.op) as LoggedRequest, entry);
     },
-    getFacts: () => ({ copies: getCopies(), people, waitsMs }),
+    getFacts: () => ({ copies: getCopies(), people }),
   };
 }

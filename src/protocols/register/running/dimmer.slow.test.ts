@@ -18,7 +18,6 @@ import { ms } from '#/engine/units';
 import { readCell } from '../cell';
 import type { RegisterMessages } from '../types';
 import { DIMMER_DESIGNS, dimmer } from './dimmer';
-import type { DimmerFacts } from './dimmer-judge';
 import { listFailureClaims, readCopy } from './trace-oracle.fixture';
 
 const DESIGNS = Object.values(DIMMER_DESIGNS).map((params) => ({ params }));
@@ -116,20 +115,6 @@ describe('the judge of the dimmer', () => {
   });
 
   it('takes each outcome from its operation', () => allRuns.forEach(checkOperations));
-
-  it('shows the wait of the last request, and none if that got no answer', () => {
-    for (const { trace, outcomes } of allRuns) {
-      const history = new Map(extractOperations(trace).map((op) => [op.id, op]));
-      for (const { id, node, moment, endUs } of outcomes.keys()) {
-        if (node === 'carol') continue;
-        const { outcome, invokedAt, completedAt } = history.get(id) as OperationRecord;
-        const gauge = dimmer.gauges[node === 'alice' ? 'write' : 'read'];
-        expect(gauge?.read(moment.facts as DimmerFacts, endUs).value).toBe(
-          outcome === 'ok' ? Math.round((Number(completedAt) - invokedAt) / ms) : null,
-        );
-      }
-    }
-  });
 });
 
 interface Evidence {

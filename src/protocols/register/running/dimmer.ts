@@ -3,7 +3,7 @@
 import type { Mark, NodePlace, Point, SceneRun, Token } from '#/engine/contracts';
 import { asMessage } from '#/engine/contracts/selectors';
 import { createLossSlider, formatMs, setDelay } from '#/engine/running/network-sliders';
-import { type Reading, type RunningSystem, STATUS_TONES } from '#/engine/running/running-system';
+import { type RunningSystem, STATUS_TONES } from '#/engine/running/running-system';
 import { constantLatency, defineScenario, link } from '#/engine/scenario/builders';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { capitalize } from '#/engine/text';
@@ -79,13 +79,6 @@ function drawMessage(message: Parameters<RunningSystem['scene']['drawMessage']>[
   return { text: kind === 'write' ? `write ${body.value}` : 'read', size: 14 };
 }
 
-const createWaitGauge = (node: string) => ({
-  read({ waitsMs }: DimmerFacts): Reading {
-    const value = waitsMs[node] ?? null;
-    return { value, text: value === null ? '–' : formatMs(value), tone: 'plain' };
-  },
-});
-
 const placePerson = (at: Point): NodePlace => ({ at, shape: 'none', size: [42, 42] });
 const placeServer = (at: Point): NodePlace => ({ at, shape: 'database', size: [100, 52] });
 
@@ -126,7 +119,7 @@ export const dimmer: RunningSystem<DimmerFacts, DimmerTag> = {
       { node: 'bob', op: { f: 'read' }, afterUs: read * ms },
     ].sort((a, b) => a.afterUs - b.afterUs),
   actions: {},
-  gauges: { write: createWaitGauge('alice'), read: createWaitGauge('bob') },
+  gauges: {},
   sliders: {
     delay: {
       label: 'A–B delay',

@@ -64,12 +64,13 @@ export const menuVisits: RunningSystem<VisitFacts, VisitTag> = {
   getRequests: () => [{ node: 'phone', op: { f: 'open the menu' } }],
   actions: {},
   gauges: {
-    wait: { read: readWait },
+    wait: { requestCount: 1, read: readWait },
     late: {
       isTotal: true,
       read: ({ lateCount: value }) => ({ value, text: String(value), tone: value > 0 ? 'waiting' : 'plain' }),
     },
     requests: {
+      requestCount: 1,
       read: ({ latest }) =>
         latest
           ? { value: latest.requestCount, text: String(latest.requestCount), tone: 'plain' }

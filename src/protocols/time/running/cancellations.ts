@@ -158,7 +158,7 @@ export const cancellations: RunningSystem<CancellationFacts, CancellationTag> = 
   // A slow clock starts below 0, where a hybrid clock can't follow it.
   getRequests: (index) => (index > 0 ? [{ node: 'shop', op: { f: 'write', value: 'ordered' } }] : []),
   actions: {},
-  gauges: { save: { read: readSave } },
+  gauges: { save: { requestCount: 1, read: readSave } },
   sliders: {
     error: {
       label: 'Clock error',

@@ -39,8 +39,8 @@ export function PlaygroundStill({ playground }: { playground: Playground }) {
         <StillDrawing player={new RunSource(system, run, run.getMoment(), false)} />
       </div>
       <ul className={styles.rows} data-part="playground-numbers">
-        {session.runs.map((other, index) => {
-          const numbers = meters.map((meter) => `${meter.label}: ${readMeter(meter, system, other).text}`);
+        {session.runs.map((_, index) => {
+          const numbers = meters.map((meter) => `${meter.label}: ${readMeter(meter, session)[index]?.text}`);
           return (
             <li key={rows[index]?.id}>
               <b>{getLabel(index)}.</b> {rows[index]?.rule} {attachUnits(`(${numbers.join(', ')})`)}
