@@ -2,8 +2,8 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
+import { parseDesign } from './cases/parse-design.fixture';
 import { formatStep } from './format-design';
-import { parseDesign } from './parse-design';
 import type { Card, Design, DesignPromise } from './schema';
 import type { FailureSite } from './search/state-space';
 

@@ -1,10 +1,8 @@
-/** The file format of a design. README.md has an example, and says what each kind of promise means. */
+/** The data of a design. README.md has an example, and says what each kind of promise means. */
 
 import { z } from '#/engine/scenario/schema/zod';
 import { type Comparison, OPERATORS } from './comparison';
-import { removeBidiControls } from './normalize-name';
 
-export const DESIGN_VERSION = 1;
 const MAX_PROMISES = 40;
 
 /**
@@ -32,12 +30,7 @@ export const FAILURE_KINDS = [
 ] as const;
 export type FailureKind = (typeof FAILURE_KINDS)[number];
 
-/** A line break in a name could forge a line of a report. */
-const name = z.string().check(
-  z.minLength(1),
-  z.refine((text) => removeBidiControls(text).length <= 60, 'must have at most 60 characters'),
-  z.regex(/^\P{Cc}*$/u),
-);
+const name = z.string().check(z.minLength(1), z.maxLength(60));
 const integer = z.int().check(z.minimum(-1_000_000), z.maximum(1_000_000));
 const flag = z.optional(z.boolean());
 const note = z.optional(z.string());
@@ -59,7 +52,7 @@ const hasOneComparison = z.refine<Comparison<unknown>>(
   'needs exactly one of "is", "isNot", "isBelow" and "isAbove"',
 );
 
-/** `parseDesign` checks cards one by one, so that an error can name its card. */
+/** Cards are checked one by one: in a lesson by TypeScript, and in a test case by `parseDesign`. */
 const block = z.array(z.unknown());
 const rowCondition = z.optional(z.enum(['present', 'unchanged']));
 
@@ -234,7 +227,7 @@ const hasFewEntries = z.refine<object>(
 );
 
 export const designSchema = z.strictObject({
-  version: z.optional(z.literal(DESIGN_VERSION)),
+  version: z.optional(z.literal(1)),
   /** This and the next three are notes, which the search ignores. */
   about: note,
   source: note,
