@@ -22,10 +22,10 @@ const cases: readonly (readonly [Check, string])[] = [
   ],
   [
     {
-      earlier: { type: 'persisted', node: 'S5' as never, key: 'leaderships', nth: 2 },
+      earlier: { type: 'persisted', node: 'S5' as never, key: 'vote', nth: 2 },
       later: { type: 'completed', op: 'alice-writes' as never },
     },
-    'S5 becomes leader for the second time, before “Alice writes” ends',
+    'S5 writes “vote” to its disk for the second time, before “Alice writes” ends',
   ],
   [
     { count: { type: 'dropped', reason: 'loss' as never }, is: 2 },

@@ -160,8 +160,6 @@ function formatEventType(
       return `a late reply to ${formatCall(consumeField)} arrives${consumeField('node', ' at ')}`;
     case 'persisted': {
       const [key, content] = [consumeField('key', ''), consumeField('contains', '')];
-      // Raft writes this key only to record that it has won an election.
-      if (key === 'leaderships' && !content) return `${consumeField('node', '') || 'a node'} becomes leader`;
       const destination = content && key ? `its “${key}”` : 'its disk';
       return `${consumeField('node', '') || 'a node'} writes ${content || (key ? `“${key}”` : 'something')} to ${destination}`;
     }
