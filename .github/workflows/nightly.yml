@@ -22,3 +22,25 @@ jobs:
       - run: npm run pretest
       - run: npx playwright install --with-deps chromium firefox webkit
       - run: npm run test:full -- --exhaustive --seed ${{ github.run_number }}
+
+  # Each commit is tested only on Ubuntu with Node 20.
+  platforms:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+        node: ['20', 'lts/*', 'latest']
+        exclude:
+          - os: ubuntu-latest
+            node: '20'
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: ${{ matrix.node }}
+          cache: npm
+      - run: npm test -- --slow
+        # PowerShell may drop the `--`.
+        shell: bash

@@ -13,24 +13,17 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
+  # The oldest Node that we support. The nightly workflow has the other versions and systems.
   test:
-    strategy:
-      fail-fast: false
-      matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
-        node: ['20', 'lts/*', 'latest']
-    runs-on: ${{ matrix.os }}
+    runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: ${{ matrix.node }}
+          node-version: '20'
           cache: npm
-      - run: npm test
-      - run: npm test -- slow
-        # PowerShell may drop the `--`.
-        shell: bash
+      - run: npm test -- --slow
 
   real-servers:
     runs-on: ubuntu-latest

@@ -1,6 +1,6 @@
 /**
- * `npm test` and `npm run test:full`. Stages run in sequence and continue after a failure. Only those that mostly
- * use one core run beside another stage. The last line is always `N passed, N failed`.
+ * `npm test` and `npm run test:full`. Two sequences of stages run side by side, and continue after a failure.
+ * The last line is always `N passed, N failed`.
  */
 
 import { spawn } from 'node:child_process';
@@ -172,8 +172,9 @@ const stages = {
   build: () => runChecks('node_modules/vite/bin/vite.js build'),
   smoke: () => runPlaywright('smoke'),
   unit: () => runVitest('unit'),
-  slow: async () =>
-    sumCounts([await auditSources(), await runVitest('slow'), await runPlaywright('slow-chromium')]),
+  audit: auditSources,
+  sweeps: () => runVitest('slow'),
+  flows: () => runPlaywright('slow-chromium'),
   size: () => runPlaywright('size'),
   chromium: () => runPlaywright('chromium'),
   firefox: () => runPlaywright('firefox', 'firefox'),
@@ -185,15 +186,19 @@ type Stage = keyof typeof stages;
 
 const ALL_STAGES = Object.keys(stages) as Stage[];
 const QUICK_STAGES: Stage[] = ['lint', 'types', 'verify', 'smoke', 'unit'];
+/** The argument `slow` selects these. */
+const SLOW_STAGES: Stage[] = ['audit', 'sweeps', 'flows'];
 const LESSON_STAGES: Stage[] = ['verify', 'fuzz', 'smoke', 'size', 'chromium'];
-const BACKGROUND_STAGES: Stage[] = ['types', 'build', 'smoke'];
+/** These often wait, or use only one core, so they run beside the others. The longest of them starts early. */
+const BACKGROUND_STAGES: Stage[] = ['lint', 'types', 'build', 'flows', 'smoke', 'audit'];
 /** The smoke test plays the build of `npm start` instead. */
-const STAGES_NEEDING_BUILD: Stage[] = ['slow', 'size', 'chromium', 'firefox', 'webkit'];
+const STAGES_NEEDING_BUILD: Stage[] = ['flows', 'size', 'chromium', 'firefox', 'webkit'];
 
 program
   .name('npm test --')
-  .addArgument(new Argument('[stages...]', 'run only these stages').choices(ALL_STAGES))
+  .addArgument(new Argument('[stages...]', 'run only these stages').choices([...ALL_STAGES, 'slow']))
   .addOption(new Option('--lesson <slug>', 'test one lesson').choices(readCourse('.').slugs))
+  .option('--slow', 'add the slow stages to the quick ones, as CI does')
   .option('--full', 'run every stage, as `npm run test:full` does')
   .option('--exhaustive', 'run every case of a sweep, instead of a sample')
   .addOption(
@@ -203,7 +208,8 @@ program
   )
   .option('--no-build', 'test the existing dist/')
   .parse();
-const { full, exhaustive, lesson, build, seed } = program.opts<{
+const { slow, full, exhaustive, lesson, build, seed } = program.opts<{
+  slow?: true;
   full?: true;
   exhaustive?: true;
   lesson?: string;
@@ -215,6 +221,7 @@ const defaultStages = (full ? ALL_STAGES : QUICK_STAGES).filter(
   (stage) => !lesson || LESSON_STAGES.includes(stage),
 );
 const selected = new Set(program.args.length > 0 ? program.args : defaultStages);
+if (selected.delete('slow') || slow) for (const stage of SLOW_STAGES) selected.add(stage);
 if (!build) selected.delete('build');
 else if (STAGES_NEEDING_BUILD.some((stage) => selected.has(stage))) selected.add('build');
 
@@ -240,13 +247,24 @@ async function runStage(stage: Stage): Promise<void> {
   results.set(stage, { ...counts, seconds: Math.round((performance.now() - startMs) / 1000) });
 }
 
-let backgroundStages = Promise.resolve();
-for (const stage of ALL_STAGES.filter((name) => selected.has(name))) {
-  if (STAGES_NEEDING_BUILD.includes(stage)) await backgroundStages;
-  if (BACKGROUND_STAGES.includes(stage)) backgroundStages = backgroundStages.then(() => runStage(stage));
-  else await runStage(stage);
+// The build reads the verdicts of `verify`, which is the first stage in the foreground.
+const verified = selected.has('verify') ? runStage('verify') : undefined;
+const foregroundStages = ALL_STAGES.filter((stage) => stage !== 'verify' && !BACKGROUND_STAGES.includes(stage));
+
+async function runBackground(): Promise<void> {
+  for (const stage of BACKGROUND_STAGES.filter((name) => selected.has(name))) {
+    if (stage === 'build' || stage === 'smoke') await verified;
+    await runStage(stage);
+  }
 }
-await backgroundStages;
+
+const background = runBackground();
+await verified;
+for (const stage of foregroundStages.filter((name) => selected.has(name))) {
+  if (STAGES_NEEDING_BUILD.includes(stage)) await background;
+  await runStage(stage);
+}
+await background;
 
 const total = sumCounts([...results.values()]);
 console.table(Object.fromEntries(results));
