@@ -1,7 +1,5 @@
 /** Types and helpers shared by all commands. Every command loads this module, so keep its imports light. */
 
-import { resolve } from 'node:path';
-import process from 'node:process';
 import { type Command, CommanderError, InvalidArgumentError, Option } from 'commander';
 import type { RawContent } from '#/course/parse-content';
 import { getErrorMessage } from '#/engine/text';
@@ -58,9 +56,6 @@ export type CommandEntry = readonly [
 
 /** Invalid input. The CLI prints the message and exits with 2. */
 export class UsageError extends Error {}
-
-/** `npm run` changes to the project's root, but paths are meant from where it was started. */
-export const resolveUserPath = (path: string) => resolve(process.env.INIT_CWD ?? '.', path);
 
 /** Runs `action` and rethrows any error as a UsageError. For library calls that validate the user's input. */
 export function withUsageErrors<T>(action: () => T): T {

@@ -20,7 +20,7 @@ import {
 import type { System } from '#/course/system/system';
 import { computeTable, type Row } from '#/course/system/table';
 import { formatCount, getErrorMessage } from '#/engine/text';
-import { type ConfigureCommand, formatTable, getExitCode, resolveUserPath, UsageError } from '../command';
+import { type ConfigureCommand, formatTable, getExitCode, UsageError } from '../command';
 import type { JsonOutput } from '../output-schemas';
 
 type RowOutput = JsonOutput<'system'>['rows'][number];
@@ -43,7 +43,7 @@ const progressFile = z.object({
 function listSystemsInFile(path: string, readFile: (path: string) => string): SavedSystem[] {
   let text: string;
   try {
-    text = readFile(resolveUserPath(path));
+    text = readFile(path);
   } catch (error) {
     throw new UsageError(`${getErrorMessage(error)} Give ${SOURCES}.`);
   }

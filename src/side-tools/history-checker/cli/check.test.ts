@@ -41,6 +41,7 @@ const files: Readonly<Record<string, string>> = {
   'unwritten.json': JSON.stringify(createHistory('unwritten', ['b', 'pop', 7, 2, 3])),
   'concurrent.json': JSON.stringify(concurrentStack),
   'none.json': '[]',
+  'extra.json': JSON.stringify({ ...stale, shard: 1 }),
   'empty.edn': '',
   'escapes.json': String.raw`{"name":"\u001b[2J\u001b[31mOWNED\u001b]0;title\u0007","ops":[{"process":"\u001b[5mx","type":"write","value":1,"start":0,"end":1},{"process":"b","type":"read","value":2,"start":2,"end":3}]}`,
   'stale.log': log,
@@ -115,7 +116,6 @@ describe('lab check verdicts', () => {
       ['unwritten read', 'violated'],
       ['fresh', 'ok'],
     ]);
-    expect(await runLabJson('check none.json')).toEqual({ data: [], exitCode: 0 });
   });
   it('gives the same results for any subset and order of --models', async () => {
     const { data: all } = await runLabJson('check many.json');
@@ -139,6 +139,12 @@ describe('lab check verdicts', () => {
     const explicit = await runLabJson('check queue.json --models pram,linearizable');
     expect(explicit.exitCode).toBe(0);
     expect(explicit.data).toMatchObject([{ results: { pram: { verdict: 'not-applicable' } } }]);
+  });
+  it('exits with 3 if no model applied', async () => {
+    expect((await runLabJson('check queue.json --models pram')).exitCode).toBe(3);
+  });
+  it('ignores the fields that --ignore names', async () => {
+    expect((await runLabJson('check extra.json --ignore rack,shard')).exitCode).toBe(1);
   });
   it('parses --initial as JSON, or else as a string', async () => {
     const numberInitial = await runLabJson('check many.json --initial 7 --models linearizable');
@@ -175,7 +181,6 @@ describe('lab check text output', () => {
       /^ {6}line 3 {2}1 {2}read\(null\) {2}from 3 to 4$/m,
     );
     expect((await runLab('check fresh.json --data-type register')).stdout).toContain('(set by --data-type)');
-    expect((await runLab('check none.json')).stdout).toBe('No histories.\n');
   });
 });
 
@@ -195,6 +200,8 @@ describe('lab check warnings', () => {
 describe('invalid input', () => {
   it.each([
     ['check', /missing required argument 'files'/],
+    ['check none.json', /^none\.json:1:1: The list is empty/],
+    ['check extra.json', /"shard" is unknown.*\n {2}Ignore "shard": --ignore shard\n/],
     ['check nowhere.json', /^There is no file nowhere\.json\.$/m],
     ['check bad.json', /^bad\.json:2:11: Expected a name in quotation marks, found \]\.$/m],
     [

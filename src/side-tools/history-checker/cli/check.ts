@@ -1,7 +1,7 @@
 /**
  * `lab check`: checks the histories in files against consistency models.
  * Exits with 2 if a file cannot be read, otherwise with 1 if a model is violated, otherwise with 3 if a result is
- * unknown. An unreadable file does not stop the others from being checked.
+ * unknown or no model applied. An unreadable file does not stop the others from being checked.
  */
 
 import { InvalidArgumentError, Option } from 'commander';
@@ -31,7 +31,10 @@ import {
   casModes,
   getWarnings,
   keyModes,
+  lockModes,
   nilModes,
+  orderModes,
+  overlapModes,
   type ParseChoice,
   type ParseOptions,
   type ParseRemark,
@@ -39,7 +42,7 @@ import {
 import type { ParsedHistory } from '../model/validate-history';
 import type { CheckOutput } from './check-output';
 
-interface CheckOptions extends Pick<ParseOptions, 'keys' | 'nil' | 'cas'> {
+interface CheckOptions extends Omit<ParseOptions, 'object' | 'initial'> {
   readonly dataType?: ObjectName;
   readonly models?: readonly ModelName[];
   readonly initial?: string;
@@ -69,6 +72,19 @@ export const configure: ConfigureCommand = (command, { readFile, print, warn }) 
     .addOption(new Option('--keys <mode>', 'whether values are [key value] pairs').choices(keyModes))
     .addOption(new Option('--nil <mode>', 'what a read of nil means').choices(nilModes))
     .addOption(new Option('--cas <mode>', 'what a failed compare-and-set means').choices(casModes))
+    .addOption(
+      new Option('--order <mode>', 'what orders events whose index and time disagree').choices(orderModes),
+    )
+    .addOption(
+      new Option('--overlap <mode>', 'whether operations without a start overlap').choices(overlapModes),
+    )
+    .addOption(
+      new Option(
+        '--lock <mode>',
+        'strict: only the holder may release, and a free lock is never refused',
+      ).choices(lockModes),
+    )
+    .option('--ignore <a,b>', 'fields that don’t matter', (text) => text.split(','))
     .option('--steps <n>', 'the search budget', integerBetween(1, 1_000_000_000_000))
     .option('--megabytes <n>', 'the memory budget', integerBetween(1, 4096))
     .action((files: string[], options: CheckOptions) => {
@@ -79,10 +95,13 @@ export const configure: ConfigureCommand = (command, { readFile, print, warn }) 
 
       const verdicts = json.flatMap(({ results }) => Object.values(results).map(({ verdict }) => verdict));
       const isUnknown =
-        verdicts.includes('unknown') || json.some(({ notChecked }) => notChecked !== undefined);
+        verdicts.includes('unknown') ||
+        json.some(({ results }) =>
+          Object.values(results).every(({ verdict }) => verdict === 'not-applicable'),
+        );
       print({
         json,
-        lines: reports.length === 0 ? ['No histories.'] : reports.flatMap(({ lines }) => lines),
+        lines: reports.flatMap(({ lines }) => lines),
         exitCode:
           errors.length > 0 ? ExitCode.invalidInput : getExitCode(verdicts.includes('violated'), isUnknown),
       });
@@ -117,13 +136,11 @@ function checkFile(file: string, options: CheckOptions, readFile: Environment['r
     throw error;
   }
 
-  const { dataType, initial, keys, nil, cas } = options;
+  const { dataType, initial, models, steps, megabytes, ...modes } = options;
   const parseOptions: ParseOptions = {
     ...(dataType && { object: dataType }),
     ...(initial !== undefined && { initial: parseInitialValue(initial) }),
-    ...(keys && { keys }),
-    ...(nil && { nil }),
-    ...(cas && { cas }),
+    ...modes,
   };
   const input = parseInput(text, { name: file, ...parseOptions });
   if (input.ok) return input.histories.map((history) => reportHistory(history, options));
@@ -202,7 +219,8 @@ const formatRemark = ({ text, choice }: ParseRemark): string =>
 /** Formats an alternative way to parse the file, with the options that select it. */
 function formatChoice({ label, options }: ParseChoice): string {
   const flags = Object.entries(options).map(
-    ([name, value]) => `--${name === 'object' ? 'data-type' : name} ${value}`,
+    ([name, value]) =>
+      `--${name === 'object' ? 'data-type' : name} ${/^[\w,.-]*$/.test(String(value)) ? value : `'${String(value).replaceAll("'", '')}'`}`,
   );
   return `${label}: ${flags.join(' ')}`;
 }

@@ -16,7 +16,7 @@ test('reports a parse error with its position, and keeps the current history', a
   const text = '{"name": "broken",\n "ops": [{"process": "C1", "type": "write", "start": 1, "end": 0}]}';
   await openFile(page, 'broken.json', text);
   await expect(page.locator('[data-notice=error]')).toContainText(
-    /broken\.json, line 2, column \d+: It ends at 0/,
+    /broken\.json, line 2, column \d+: Operation 1: It ends at 0/,
   );
   await expect(operationBar(page, /./)).toHaveCount(5);
   await axe('a file with an error');

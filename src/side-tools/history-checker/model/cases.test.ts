@@ -49,7 +49,7 @@ it('notes that an eventually consistent set need not be linearizable', () => {
 describe('parse options change the verdict', () => {
   it.each<[name: string, options: ParseOptions, verdict: string]>([
     ['01', { keys: 'none' }, 'violated'],
-    ['11-nil-after-write.edn', { nil: 'empty' }, 'violated'],
+    ['11-nil-after-write.edn', { nil: 'unknown' }, 'ok'],
     ['11-nil-after-write.log', { nil: 'unknown' }, 'ok'],
     ['33', { initial: 0 }, 'ok'],
     ['44', { initial: { x: 9, y: 4 } }, 'ok'],
@@ -102,14 +102,14 @@ describe('a failed compare-and-set', () => {
     [null, 'ok', toLog(...invokedCas, '1 fail cas [1 2]\t:unavailable'), {}],
     [null, 'ok', toLog(...invokedCas, '1 fail cas :timed-out'), {}],
     [null, 'ok', toLog(...invokedCas, '1 fail cas [1 2] :no-leader'), {}],
-    [/were? passed over|was passed over/, 'ok', toEdn(...invokedCas, '1 fail cas [1 2]'), {}],
+    [/without a reason.*may depend/, 'rejected', toEdn(...invokedCas, '1 fail cas [1 2]'), {}],
     [null, 'violated', toEdn(...invokedCas, '1 fail cas [1 2]'), { cas: 'answered' }],
     [null, 'ok', toEdn(...invokedCas, '1 fail cas [1 2], :error :unavailable'), { cas: 'answered' }],
     [/did not match/, 'violated', toLog(...invokedCas, '1 fail cas [1 2]\t[:precondition-failed "no"]'), {}],
     [/did not match/, 'violated', toEdn(...invokedCas, '1 fail cas [1 2], :error {:code 22}'), {}],
-    [/not recognize, and was passed over/, 'ok', toEdn(...invokedCas, '1 fail cas [1 2], :error :nope'), {}],
+    [/not recognize.*may depend/, 'rejected', toEdn(...invokedCas, '1 fail cas [1 2], :error :nope'), {}],
     [null, 'violated', toEdn(...invokedCas, '1 fail cas [1 2], :error :nope'), { cas: 'answered' }],
-    [/was passed over/, 'ok', nativeFailedCas, {}],
+    [/may depend/, 'rejected', nativeFailedCas, {}],
     [null, 'violated', nativeFailedCas, { cas: 'answered' }],
   ])('%s: %s', (pattern, verdict, text, options) => {
     const result = checkText(text, options);
@@ -232,7 +232,7 @@ describe.each([
   });
 
   it('assumes only program order if there are no invocations', () => {
-    expect(checkText(format('0 ok txn [[:w :a 5]]', '1 ok txn [[:r :a nil]]')).verdict).toBe('ok');
+    expect(checkText(format('0 ok txn [[:w :a 5]]', '1 ok txn [[:r :a nil]]'), { overlap: 'any' }).verdict).toBe('ok');
     expect(checkText(format('0 ok txn [[:w :a 5]]', '0 ok txn [[:r :a nil]]')).verdict).toBe('violated');
     expect(checkText(format('0 fail txn [[:w :a 5]]', '1 ok txn [[:r :a 5]]')).verdict).toBe('violated');
     expect(checkText(format('0 info txn [[:w :a 5]]', '1 ok txn [[:r :a 5]]')).verdict).toBe('ok');
@@ -252,10 +252,6 @@ it('accepts transactions without :f', () => {
 it('does not suggest parse options with which the text is also rejected', () => {
   const text = toEdn(...inSequence('0 cas [:x 1 2]', '0 write 3'));
   expect(parseInput(text)).toMatchObject({ ok: false, choices: [] });
-});
-
-it('warns about a completed read without a value', () => {
-  expect(checkText(toNativeJson({ type: 'read' })).text).toMatch(/1 completed read has no value/);
 });
 
 describe('initial values per key', () => {

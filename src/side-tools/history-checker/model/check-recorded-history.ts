@@ -16,6 +16,7 @@ import {
   type ObjectName,
 } from '#/engine/checkers';
 import { describeIsolation } from './describe-isolation';
+import { findUncheckedPart } from './find-unchecked-part';
 import { resolveInitialValues } from './initial-values';
 import { isJsonObject, toArray } from './json-values';
 import { findImpossibleRead, getReadValues, getWrittenValues } from './observed-values';
@@ -106,10 +107,20 @@ const eventualConsistencyHints: Partial<Readonly<Record<ObjectName, string>>> = 
   counter: 'A counter that is only eventually consistent may do this.',
 };
 
+/** Returns why an "ok" would claim more than was checked, or null. Drawings and links don't pass a parser. */
+function explainUntested(history: History, object: ObjectName, model: ModelName): string | null {
+  if (model === 'convergent')
+    return Object.keys(history.replicas ?? {}).length < 2
+      ? 'There is only one replica, so nothing was compared.'
+      : null;
+  if (!history.operations.some(isOk)) return 'No operation came back with an answer, so nothing was tested.';
+  return findUncheckedPart(history, object)?.reason ?? null;
+}
+
 /**
- * Like `checkHistory`, but accepts an initial value per key, returns `unknown` if no operation completed, and
- * explains violations that may stem from the recording: a write wrongly marked as failed, or a missing initial
- * value.
+ * Like `checkHistory`, but accepts an initial value per key, returns `unknown` instead of an "ok" that didn't
+ * test every answer, and explains violations that may stem from the recording: a write wrongly marked as failed,
+ * or a missing initial value.
  */
 export function checkRecordedHistory(
   recordedHistory: History,
@@ -122,10 +133,8 @@ export function checkRecordedHistory(
     model === 'linearizable' || model === 'sequential' ? checkImpossibleRead(history, object) : null;
   const checkResult = impossibleRead ?? checkHistory(history, object, model, options);
   const { verdict, reason, operations } = checkResult;
-  if (verdict === 'ok' && history.operations.length > 0 && !history.operations.some(isOk)) {
-    const message = 'No operation came back with an answer, so nothing was tested.';
-    return { verdict: 'unknown', reason: message, operations: [], steps: checkResult.steps };
-  }
+  const doubt = verdict === 'ok' ? explainUntested(history, object, model) : null;
+  if (doubt !== null) return { verdict: 'unknown', reason: doubt, operations: [], steps: checkResult.steps };
   const steps = Math.min(MAX_HINT_STEPS, options.budget?.steps ?? MAX_HINT_STEPS);
   const hintOptions = { budget: { ...options.budget, steps } };
   const getVerdict = (other: ModelName) => checkHistory(history, object, other, hintOptions).verdict;

@@ -1,12 +1,13 @@
 /**
  * An EDN parser that reports positions. `edn-data` builds the values but accepts malformed input silently, so
- * each form is validated here first. Keywords become strings with their colon, and unsafe integers become
- * strings. Characters, ratios and symbolic numbers are not supported.
+ * each form is validated here first. Keywords become strings with their colon, and numbers that would lose
+ * digits become strings. Characters, ratios and symbolic numbers are not supported.
  */
 
 import { parseEDNString } from 'edn-data';
 import type { Json } from '#/engine/sim';
 import { MAX_DEPTH, MAX_OPERATIONS, ParseError } from './parse-error';
+import { isLosslessNumber } from './precise-numbers';
 
 interface Form {
   readonly offset: number;
@@ -64,6 +65,8 @@ function normalizeAtom({ text, offset }: Token): string {
   if (/^[-+]?\d/.test(text)) {
     if (!NUMBER.test(text)) throw new ParseError(offset, `${text} is no number.`);
     if (!Number.isFinite(Number.parseFloat(text))) throw new ParseError(offset, `${text} is too large.`);
+    const decimal = text.replace(/^\+|M$/g, '');
+    if (/[.eE]/.test(decimal) && !isLosslessNumber(decimal)) return `"${decimal}"`;
     // The N suffix makes `edn-data` parse it as a bigint, without rounding.
     return /^[-+]?\d{16,}$/.test(text) ? `${text}N` : text;
   }

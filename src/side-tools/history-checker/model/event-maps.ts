@@ -1,121 +1,140 @@
 /**
- * Parses Jepsen events given as maps: `{:process 1, :type :invoke, :f :read, :value nil}` in EDN, or the
- * equivalent JSON object. The colon of a keyword is optional. Nemesis events are skipped.
+ * Reads events given as maps: `{:process 1, :type :invoke, :f :read, :value nil}` in EDN, or an object in JSON.
+ * Nemesis events are skipped.
  */
 
+import { jsonEquals } from '#/engine/checkers';
 import type { Json } from '#/engine/sim';
+import { formatList } from '#/engine/text';
+import type { EventList } from './history-from-events';
 import { isJsonObject } from './json-values';
-import { eventTypes, type OperationEvent } from './pair-events';
+import { QUERY_TYPES } from './operation-types';
+import type { OperationEvent } from './pair-events';
 import { ParseError } from './parse-error';
-import type { ParseRemark } from './parse-options';
+import type { ParseOptions } from './parse-options';
 import { normalizeTimes } from './precise-numbers';
-
-/** Strips a keyword's colon. Returns undefined for non-strings. */
-export const stripColon = (value: Json | undefined): string | undefined =>
-  typeof value === 'string' ? value.replace(/^:/, '') : undefined;
-
-export const getEventType = (value: Json | undefined) =>
-  eventTypes.find((eventType) => eventType === stripColon(value)?.toLowerCase());
-
-/** Distinguishes a Jepsen event from an operation in the native format, which has a `start` field. */
-export const isEvent = (value: Json | undefined): boolean =>
-  isJsonObject(value) && getEventType(value.type) !== undefined && !('start' in value);
-
-const STEP_VERBS: Readonly<Record<string, string>> = { r: 'read', w: 'write' };
-
-/** Normalizes the steps of a transaction (`:r` to `read`, keys to strings). Other values are unchanged. */
-export function normalizeValue(f: string, value: Json | undefined): Json | undefined {
-  if (f !== 'txn' || !Array.isArray(value)) return value;
-  return (value as readonly Json[]).map((step) => {
-    if (!Array.isArray(step)) return step;
-    const [verb, key, ...rest] = step as readonly Json[];
-    const name = typeof key === 'number' ? String(key) : (key ?? null);
-    const verbName = stripColon(verb) ?? verb ?? null;
-    return [STEP_VERBS[String(verbName)] ?? verbName, name, ...rest];
-  });
-}
-
-/** Recognizes a list of steps such as `[:r :x 1]`. Elle's histories may omit `:f :txn`. */
-const isTransaction = (value: Json | undefined): boolean =>
-  Array.isArray(value) &&
-  value.length > 0 &&
-  value.every((step) => Array.isArray(step) && /^:?(?:r|w|read|write|append)$/.test(String(step[0])));
+import { isNemesis, isNil, readCall, validateLockValue } from './read-call';
+import {
+  createFieldReader,
+  createIgnoreChoice,
+  describeUnknownField,
+  quote,
+  type RecordFields,
+  type Refuse,
+} from './record-fields';
 
 /** A map with its position in the text. */
-export interface EventMap {
+interface EventMap {
   readonly map: Json;
   readonly offset: number;
   readonly line: number;
 }
 
-/** @param lastFunctions The last `f` of each process, for completions that omit it. */
-function toEvent(
-  { map, offset, line }: EventMap,
-  time: number,
-  lastFunctions: Map<string, string>,
-): OperationEvent {
-  if (!isJsonObject(map))
-    throw new ParseError(offset, 'Expected a map, {:process …, :type …, :f …, :value …}.');
-  const { process, type, f, key, value, error } = map;
-  if (typeof process !== 'number' && typeof process !== 'string') {
-    throw new ParseError(offset, 'This map names no :process.');
-  }
-  const eventType = getEventType(type);
-  if (!eventType) throw new ParseError(offset, 'The :type of an event is :invoke, :ok, :fail or :info.');
-  const functionName =
-    stripColon(f) ??
-    (eventType === 'invoke' ? undefined : lastFunctions.get(String(process))) ??
-    (isTransaction(value) ? 'txn' : undefined);
-  if (functionName === undefined) throw new ParseError(offset, 'This map names no function, as :f :read.');
-  lastFunctions.set(String(process), functionName);
-  return {
-    process: String(process),
-    type: eventType,
-    f: functionName,
-    ...(key === undefined || key === null ? {} : { key: String(key) }),
-    value: normalizeValue(functionName, value),
-    ...(error === undefined || error === null ? {} : { error: JSON.stringify(error) }),
-    time,
-    line,
-    offset,
-  };
+interface ClientEvent {
+  readonly source: EventMap;
+  /** 1-based, among all maps. */
+  readonly position: number;
+  readonly fields: RecordFields;
+  readonly refuse: Refuse;
 }
 
-const isNemesis = ({ map }: EventMap): boolean =>
-  isJsonObject(map) && typeof map.process === 'string' && /^(?::.*|nemesis)$/i.test(map.process);
+/** Each costs a pass over the events. */
+const MAX_EXTRA_FIELDS = 30;
+
+const getMember = ({ map }: EventMap, name: string) => (isJsonObject(map) ? map[name] : undefined);
 
 /**
- * Returns the maps' positions, sorted by their `index` field or else by `time`. `sortedBy` names that field,
- * or is null if they were already in order.
+ * Jepsen's tests add fields of their own. One may matter if it differs between invocations, as a key or a time
+ * does, if it says no, or if it stands in place of an answer.
  */
-function sortEvents(maps: readonly EventMap[]): { order: readonly number[]; sortedBy: string | null } {
-  const order = [...maps.keys()];
-  for (const field of ['index', 'time']) {
-    const { times } = normalizeTimes(
-      maps.map(({ map }) => (isJsonObject(map) ? (map[field] ?? null) : null)),
-    );
-    if (times.some((time) => time === null)) continue;
-    const getTime = (position: number) => times[position] as number;
-    if (order.every((position) => position === 0 || getTime(position) >= getTime(position - 1))) break;
-    return { order: order.sort((x, y) => getTime(x) - getTime(y) || x - y), sortedBy: field };
-  }
-  return { order, sortedBy: null };
+function mayMatter(name: string, events: readonly ClientEvent[]): boolean {
+  const invoked = events.flatMap(({ source, fields }) =>
+    fields.values.phase === 'invoke' ? [getMember(source, name)] : [],
+  );
+  const stated = invoked.filter((value) => value !== undefined);
+  if (stated.some((value) => !jsonEquals(value, stated[0]))) return true;
+  return events.some(({ source, fields: { values } }) => {
+    const value = getMember(source, name);
+    if (isNil(value) || values.phase !== 'ok') return false;
+    const hasNoAnswer = isNil(values.value) && QUERY_TYPES.has(values.f?.replace(/^:/, '') ?? '');
+    return value === false || (hasNoAnswer && stated.length === 0);
+  });
+}
+
+/** Returns each event's value of `field` as a number, or null if no event has it. */
+function readOrder(events: readonly ClientEvent[], field: 'time' | 'index'): readonly number[] | null {
+  const name = events.find(({ fields }) => fields.names[field] !== undefined)?.fields.names[field];
+  if (name === undefined) return null;
+  const { times } = normalizeTimes(events.map(({ fields }) => fields.values[field] ?? null));
+  events[times.indexOf(null)]?.refuse(
+    `${quote(name)} is missing, or is no number or ISO date. Give it to every event, or to none.`,
+  );
+  return times as readonly number[];
 }
 
 /**
- * Returns the client events in order.
+ * Returns the client events in the order of the text.
  * @throws {ParseError}
  */
-export function parseEventMaps(maps: readonly EventMap[]): {
-  readonly events: readonly OperationEvent[];
-  readonly remarks: readonly ParseRemark[];
-} {
-  const { order, sortedBy } = sortEvents(maps);
-  const lastFunctions = new Map<string, string>();
-  const events = order.flatMap((position, i) => {
-    const map = maps[position] as EventMap;
-    return isNemesis(map) ? [] : toEvent(map, i + 1, lastFunctions);
+export function parseEventMaps(
+  maps: readonly EventMap[],
+  options: ParseOptions,
+  format: 'json' | 'edn',
+): EventList {
+  const readFields = createFieldReader(options);
+  const clientEvents = maps.flatMap((source, i): ClientEvent | readonly [] => {
+    const refuse: Refuse = (reason, _name, choices) => {
+      throw new ParseError(source.offset, `Entry ${i + 1}: ${reason}`, choices && { choices });
+    };
+    const { map } = source;
+    // The nemesis's fields can be anything, so they aren't read.
+    if (
+      isJsonObject(map) &&
+      typeof map.process === 'string' &&
+      isNemesis(map.process, String(map.type).replace(/^:/, ''), String(map.f ?? ''))
+    )
+      return [];
+    return { source, position: i + 1, fields: readFields(map, refuse), refuse };
   });
-  const text = `The events of this file were not in order, and were put in the order of their ${sortedBy}.`;
-  return { events, remarks: sortedBy === null ? [] : [{ text }] };
+
+  const unknownNames = [...new Set(clientEvents.flatMap(({ fields }) => fields.unknownNames))];
+  const refusedNames = unknownNames.filter(
+    (name, i) => format === 'json' || i >= MAX_EXTRA_FIELDS || mayMatter(name, clientEvents),
+  );
+  const [refusedName] = refusedNames;
+  if (refusedName !== undefined) {
+    clientEvents
+      .find(({ fields }) => fields.unknownNames.includes(refusedName))
+      ?.refuse(describeUnknownField(refusedName), refusedName, [createIgnoreChoice(refusedNames, options)]);
+  }
+
+  const hasPhases = format === 'edn' || clientEvents.some(({ fields }) => fields.values.phase !== undefined);
+  const [times, indices] = [readOrder(clientEvents, 'time'), readOrder(clientEvents, 'index')];
+  const order = indices ?? times;
+  const positions = [...clientEvents.keys()];
+  if (order) positions.sort((x, y) => (order[x] as number) - (order[y] as number));
+  const lastFunctions = new Map<Json | undefined, string>();
+  const events: OperationEvent[] = new Array(clientEvents.length);
+  // In the order in which they happened, because a completion may leave its function to its invocation.
+  for (const i of positions) {
+    const { source, position, fields, refuse } = clientEvents[i] as ClientEvent;
+    const interval = fields.names.start ?? fields.names.end;
+    if (interval !== undefined)
+      refuse(
+        `It has ${quote(interval)}, but the first entry doesn’t. Give every operation a start and an end, or write each as two events.`,
+      );
+    const call = readCall(
+      fields,
+      options,
+      refuse,
+      hasPhases ? lastFunctions.get(fields.values.process) : undefined,
+    );
+    if (hasPhases && fields.values.phase === undefined)
+      refuse('It has no type. The type of an event is invoke, ok, fail or info.');
+    if (format === 'json') validateLockValue(call, fields, options, refuse);
+    lastFunctions.set(fields.values.process, call.f);
+    events[i] = { ...call, time: position, line: source.line, offset: source.offset };
+  }
+  const text = `The check doesn’t use ${formatList(unknownNames.map(quote))}.`;
+  return { events, times, indices, remarks: unknownNames.length > 0 ? [{ text }] : [] };
 }

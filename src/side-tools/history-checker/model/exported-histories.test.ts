@@ -34,7 +34,7 @@ const operations: fc.Arbitrary<HistoryOperation[]> = fc
       ...(key === undefined ? {} : { key }),
       outcome: op.outcome as HistoryOperation['outcome'],
       start: 10 * i,
-      end: isOpen ? null : 10 * i + length,
+      end: isOpen && op.outcome !== 'ok' ? null : 10 * i + length,
     })),
   );
 
@@ -56,12 +56,10 @@ it('round-trips any history through JSON', () => {
             history,
             object: 'cas-register',
             objectSource: 'file',
-            remarks: history.operations.some(({ outcome }) => outcome === 'failed') ? expect.any(Array) : [],
+            remarks: history.operations.some(({ outcome }) => outcome !== 'ok') ? expect.any(Array) : [],
           },
         ],
       });
-      const inferred = parseHistories(serializeHistory(history));
-      expect(inferred).toMatchObject({ histories: [{ history, object: 'register' }] });
     }),
   );
 });

@@ -1,80 +1,43 @@
 /** Builds a history from Jepsen-style events, whichever file format they came from. */
 
-import { formatCount } from '#/engine/text';
-import { expandOperationType } from './expand-operation-type';
 import { inferEventKeys } from './infer-keys';
 import { resolveInitialValues } from './initial-values';
-import { createMissingKeyReader, createMissingKeyRemark } from './missing-keys';
+import { describeReplies } from './interpret-reply';
 import { findImpossibleRead } from './observed-values';
-import {
-  type Ambiguity,
-  addInvocations,
-  type CasFailure,
-  casFailures,
-  type Dialect,
-  hasOnlyCompletions,
-  type OperationEvent,
-  pairEvents,
-} from './pair-events';
+import { READ_ONLY_TYPES } from './operation-types';
+import { addInvocations, hasOnlyCompletions, type OperationEvent, pairEvents } from './pair-events';
 import { ParseError } from './parse-error';
 import type { ParseOptions, ParseRemark } from './parse-options';
+import { type Assumption, type Reading, settleAssumptions } from './settle-assumptions';
 import { findUnsupportedWorkload } from './unsupported-workloads';
-import {
-  getLeftOutRemarks,
-  getMissingResultWarnings,
-  type ParsedHistory,
-  validateHistory,
-} from './validate-history';
+import { type Declarations, type ParsedHistory, validateHistory } from './validate-history';
 
-const createNilRemark = (count: number): ParseRemark => ({
-  text: `${formatCount(count, 'read')} came back with nil, which says nothing in this form of file, and ${count === 1 ? 'was' : 'were'} passed over. If nil means that nothing was there, the verdict may be another.`,
-  choice: { label: 'Take nil for nothing there', options: { nil: 'empty' } },
-  isWarning: true,
-});
-
-const CAS_FAILURE_LABELS: Readonly<Record<CasFailure, string>> = {
-  'mismatch-error': 'with an error that says the value did not match',
-  'no-error': 'without a reason',
-  'unrecognized-error': 'with an error that the checker does not recognize',
-};
-
-/** Says how failed compare-and-sets were interpreted, and offers the alternative. */
-export function createCasRemark(count: number, failure: CasFailure, isMismatch: boolean): ParseRemark {
-  const [noun, verb] = count === 1 ? ['compare-and-set', 'was'] : ['compare-and-sets', 'were'];
-  const prefix = `${count} ${noun} failed ${CAS_FAILURE_LABELS[failure]}, and ${verb}`;
-  return isMismatch
-    ? {
-        text: `${prefix} taken to have found another value. If there was another reason, the verdict may be another.`,
-        choice: { label: 'Pass them over', options: { cas: 'nothing' } },
-        isWarning: true,
-      }
-    : {
-        text: `${prefix} passed over. If another value was found, the verdict may be another.`,
-        choice: { label: 'Take them to have found another value', options: { cas: 'answered' } },
-        isWarning: true,
-      };
+export interface EventList {
+  /** In the order of the text. */
+  readonly events: readonly OperationEvent[];
+  /** The recorded time of each event, if the file has times. */
+  readonly times: readonly number[] | null;
+  /** The recorded index of each event, if the file has indices. A log's are its line numbers. */
+  readonly indices: readonly number[] | null;
+  readonly isLog?: boolean;
+  readonly remarks: readonly ParseRemark[];
 }
-
-const ONLY_COMPLETIONS_REMARK: ParseRemark = {
-  text: 'This file records only completions, as Elle allows for transactions. Each operation may have started at any time after the previous one of its process, so the check can miss a stale read.',
-  isWarning: true,
-};
 
 /**
  * Pairs the events into operations and validates the result.
  * @throws {ParseError}
  */
 export function historyFromEvents(
-  events: readonly OperationEvent[],
-  name: string,
+  list: EventList,
+  declared: Declarations,
   options: ParseOptions,
-  dialect: Dialect,
-  earlierRemarks: readonly ParseRemark[] = [],
 ): ParsedHistory {
+  const { events } = list;
   if (events.length === 0)
     throw new ParseError(0, 'No client does anything in it, so there is nothing to check.');
-  const unsupported = findUnsupportedWorkload(events, options);
-  if (!unsupported) return buildHistory(events, name, options, dialect, earlierRemarks);
+  const read = (chosen: ParseOptions) => readEvents(list, declared, chosen);
+  const unsupported = declared.object ? null : findUnsupportedWorkload(events, options);
+  if (!unsupported) return settleAssumptions(read, options);
   if (!unsupported.details.choices) throw unsupported;
 
   // Counter and set workloads are usually only eventually consistent, so they are reported as unsupported.
@@ -82,7 +45,7 @@ export function historyFromEvents(
   // violation is reported.
   let parsed: ParsedHistory;
   try {
-    parsed = buildHistory(events, name, options, dialect, earlierRemarks);
+    ({ parsed } = read(options));
   } catch (error) {
     throw error instanceof ParseError ? unsupported : error;
   }
@@ -93,55 +56,79 @@ export function historyFromEvents(
   throw findUnsupportedWorkload(inferEventKeys(events, options).events, options) ?? unsupported;
 }
 
-function buildHistory(
-  rawEvents: readonly OperationEvent[],
-  name: string,
-  options: ParseOptions,
-  dialect: Dialect,
-  earlierRemarks: readonly ParseRemark[],
-): ParsedHistory {
-  const expanded = rawEvents.map((event) => ({ ...event, f: expandOperationType(event.f) }));
-  const { events, remarks } = inferEventKeys(expanded, options);
-  const isNilUnknown = options.nil === undefined ? dialect.isNilUnknown : options.nil === 'unknown';
-  const chosenMismatches = options.cas === 'answered' ? casFailures : [];
-  const casMismatches = options.cas === undefined ? dialect.casMismatches : chosenMismatches;
-  const needsInvocations = hasOnlyCompletions(events);
-  const { paired, droppedReadCount } = pairEvents(
-    needsInvocations ? addInvocations(events) : events,
-    { isNilUnknown, casMismatches },
-    createMissingKeyReader(events, options),
-  );
-  const operations = paired.map(({ operation }) => operation);
-  const getOffset = (index: number) => paired[index]?.offset ?? 0;
-  const keylessIndex = operations.findIndex(({ key, outcome }) => key === undefined && outcome !== 'failed');
-  if (keylessIndex >= 0 && operations.some(({ key }) => key !== undefined)) {
-    throw new ParseError(
-      getOffset(keylessIndex),
-      `Other operations name a key, and this ${operations[keylessIndex]?.type} names none.`,
+/** Sorts the events by their index, or else by their time. */
+function sortEvents({ events, times, indices }: EventList, { order }: ParseOptions) {
+  const field = (order === 'time' && times) || !indices ? 'time' : 'index';
+  const ranks = field === 'time' ? times : indices;
+  const positions = [...events.keys()];
+  if (ranks) positions.sort((x, y) => (ranks[x] as number) - (ranks[y] as number));
+  const isMoved = positions.some((position, i) => position !== i);
+  const early =
+    times &&
+    positions.find(
+      (position, i) => i > 0 && (times[position] as number) < (times[positions[i - 1] as number] as number),
     );
-  }
-  const countAmbiguous = (kind: Ambiguity) => paired.filter(({ ambiguity }) => ambiguity === kind).length;
-  const nilCount = countAmbiguous('nil');
-  const missingKeyCount = countAmbiguous('missing-key');
-  const unambiguous = paired.flatMap(({ operation, ambiguity }) => (ambiguity ? [] : operation));
-  const casRemarks = casFailures.flatMap((failure) => {
-    const count = countAmbiguous(failure);
-    return count > 0 ? createCasRemark(count, failure, casMismatches.includes(failure)) : [];
-  });
-  return validateHistory(
-    { name, initial: null, operations },
-    { object: null, hasInitial: false },
+  const text = `The events of this file were not in order, and were put in the order of their ${field}.`;
+  const assumption: Assumption = {
+    question:
+      'The time of this event is before that of the event that it follows. Which is right, the times or the order?',
+    getOffset: () => events[early ?? 0]?.offset ?? 0,
+    stricter: { label: 'Trust the times', options: { order: 'time' } },
+    assumed: { label: 'Trust the order', options: { order: 'index' } },
+  };
+  return {
+    events: isMoved
+      ? positions.map((position, i) => ({ ...(events[position] as OperationEvent), time: i + 1 }))
+      : events,
+    remarks: isMoved ? [{ text }] : [],
+    assumptions: typeof early === 'number' ? [assumption] : [],
+  };
+}
+
+const ONLY_COMPLETIONS_REMARK: ParseRemark = {
+  text: 'This file records only completions. Each operation may have started at any time after the previous one of its process.',
+  isWarning: true,
+};
+
+const createOverlapAssumption = (offset: number): Assumption => ({
+  question:
+    'The operations have no start and end, so the file doesn’t say which of them overlap. Add both times, or choose.',
+  getOffset: () => offset,
+  stricter: { label: 'Each ended before the next started', options: { overlap: 'none' } },
+  assumed: { label: 'Those of different processes may overlap', options: { overlap: 'any' } },
+});
+
+function readEvents(list: EventList, declared: Declarations, options: ParseOptions): Reading {
+  const sorted = sortEvents(list, options);
+  const {
+    events,
+    remarks: keyRemarks,
+    assumptions: keyAssumptions = [],
+  } = inferEventKeys(sorted.events, options);
+  const policy = { ...options, isLog: list.isLog ?? false, types: new Set(events.map(({ f }) => f)) };
+  const needsInvocations = hasOnlyCompletions(events);
+  const mayOverlap = needsInvocations && options.overlap !== 'none';
+  const interpreted = pairEvents(needsInvocations ? addInvocations(events, mayOverlap) : events, policy);
+  const replies = describeReplies(interpreted, policy);
+  const kept = interpreted.filter(
+    ({ operation }) => operation.outcome === 'ok' || !READ_ONLY_TYPES.has(operation.type),
+  );
+  const parsed = validateHistory(
+    kept.map(({ operation }) => operation),
+    declared,
     options,
-    { history: () => 0, initial: () => 0, operation: getOffset },
+    { initial: () => 0, operation: (index) => kept[index]?.getOffset() ?? 0 },
     [
-      ...earlierRemarks,
-      ...remarks,
-      ...(needsInvocations ? [ONLY_COMPLETIONS_REMARK] : []),
-      ...(nilCount > 0 ? [createNilRemark(nilCount)] : []),
-      ...(missingKeyCount > 0 ? [createMissingKeyRemark(missingKeyCount)] : []),
-      ...casRemarks,
-      ...getMissingResultWarnings(unambiguous),
-      ...getLeftOutRemarks(unambiguous, droppedReadCount),
+      ...list.remarks,
+      ...sorted.remarks,
+      ...keyRemarks,
+      ...(mayOverlap ? [ONLY_COMPLETIONS_REMARK] : []),
+      ...replies.remarks,
     ],
   );
+  const overlapAssumptions = mayOverlap ? [createOverlapAssumption(events[0]?.offset ?? 0)] : [];
+  return {
+    parsed,
+    assumptions: [...overlapAssumptions, ...replies.assumptions, ...sorted.assumptions, ...keyAssumptions],
+  };
 }

@@ -8,9 +8,11 @@ import type { HistoryOperation, ObjectName } from '#/engine/checkers';
 import type { Json } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import { isJsonObject } from './json-values';
+import { LOCK_TYPES, QUERY_TYPES } from './operation-types';
 import { hasOnlyCompletions, type OperationEvent } from './pair-events';
 import { ParseError } from './parse-error';
 import type { ParseChoice, ParseOptions, ParseRemark } from './parse-options';
+import type { Assumption } from './settle-assumptions';
 
 interface KeyValuePair {
   readonly key: string;
@@ -47,7 +49,7 @@ function isKeyedCas(type: string, value: Json | undefined): boolean {
 }
 
 /** Operations that take no argument. */
-const NO_ARGUMENT_TYPES = new Set(['read', 'get', 'dequeue', 'pop', 'length', 'acquire', 'release']);
+const NO_ARGUMENT_TYPES = new Set([...QUERY_TYPES, ...LOCK_TYPES]);
 
 const PAIRS_CHOICE: ParseChoice = {
   label: 'Read each value as a key and its value',
@@ -73,12 +75,13 @@ const createPairsRemark = (keyCount: number, hasFlatCas: boolean): ParseRemark =
   ...(hasFlatCas ? {} : { choice: PLAIN_VALUES_CHOICE }),
 });
 
+const askAboutPairs = (value: Json | undefined): string =>
+  `Each value here is a pair, as ${JSON.stringify(value)}: a key and its value, or the value of one register?`;
+
 const createAmbiguityError = (offset: number, value: Json | undefined): ParseError =>
-  new ParseError(
-    offset,
-    `Each value here is a pair, as ${JSON.stringify(value)}: a key and its value, or the value of one register? The verdict may depend on it.`,
-    { choices: [PAIRS_CHOICE, PLAIN_VALUES_CHOICE] },
-  );
+  new ParseError(offset, `${askAboutPairs(value)} The verdict may depend on it.`, {
+    choices: [PAIRS_CHOICE, PLAIN_VALUES_CHOICE],
+  });
 
 function splitPairs(
   events: readonly OperationEvent[],
@@ -87,7 +90,7 @@ function splitPairs(
   return events.map((event) => {
     const pair = parseKeyedValue(event.f, event.value);
     if (pair) return { ...event, ...pair };
-    if (mayOmitKey(event)) return event.type === 'invoke' ? event : { ...event, value: undefined };
+    if (mayOmitKey(event)) return event;
     const prefix = evidence
       ? `Line ${evidence.line} asks for a key with ${JSON.stringify(evidence.value)}`
       : 'Each value was to be a key and its value';
@@ -108,7 +111,11 @@ function splitPairs(
 export function inferEventKeys(
   events: readonly OperationEvent[],
   { keys }: ParseOptions,
-): { readonly events: readonly OperationEvent[]; readonly remarks: readonly ParseRemark[] } {
+): {
+  readonly events: readonly OperationEvent[];
+  readonly remarks: readonly ParseRemark[];
+  readonly assumptions?: readonly Assumption[];
+} {
   const unchanged = { events, remarks: [] };
   if (keys === 'none' || events.some(({ key, f }) => key !== undefined || f === 'txn')) return unchanged;
   const evidence = events.find(isKeyEvidence);
@@ -127,7 +134,13 @@ export function inferEventKeys(
   if (first && keyCount > 1 && hasOnlyCompletions(events))
     throw createAmbiguityError(first.offset, first.value);
   const text = 'Each value is a pair, and is read as what one register holds, since no read asks for a key.';
-  return { events, remarks: [{ text, choice: PAIRS_CHOICE, isWarning: true }] };
+  const assumption = {
+    question: askAboutPairs(first?.value),
+    getOffset: () => first?.offset ?? 0,
+    stricter: PAIRS_CHOICE,
+    assumed: PLAIN_VALUES_CHOICE,
+  };
+  return { events, remarks: [{ text, choice: PAIRS_CHOICE, isWarning: true }], assumptions: [assumption] };
 }
 
 /**

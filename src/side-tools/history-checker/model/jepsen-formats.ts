@@ -1,11 +1,13 @@
 /** Parsers for Jepsen's two history formats: text logs and EDN. Nemesis events are skipped in both. */
 
 import { parseEdnForms, parseEdnValue } from './edn-parser';
-import { normalizeValue, parseEventMaps } from './event-maps';
+import { parseEventMaps } from './event-maps';
 import { historyFromEvents } from './history-from-events';
-import { type Dialect, eventTypes, type OperationEvent } from './pair-events';
+import { getOperationType, OPERATION_TYPES } from './operation-types';
+import type { OperationEvent } from './pair-events';
 import { getLineNumbers, type Line, MAX_CHARACTERS, ParseError, splitLines } from './parse-error';
 import type { ParseOptions } from './parse-options';
+import { isNemesis, isNil, normalizeValue } from './read-call';
 import type { ParsedHistory } from './validate-history';
 
 /** The prefix that Jepsen's logger puts before an event. */
@@ -23,7 +25,18 @@ function findEventStart(line: string): number {
 
 export const isJepsenLine = (line: string): boolean => findEventStart(line) >= 0;
 
-const LOG_DIALECT: Dialect = { isNilUnknown: false, casMismatches: ['mismatch-error', 'no-error'] };
+const OPERATION_NAME = `(?:${[...OPERATION_TYPES].join('|')})\\b`;
+/** An event with a mistake in its process or its type, which must not pass for another logger's line. */
+const DAMAGED_EVENT = new RegExp(
+  String.raw`(?:^|\s)(?::?(?:invoke|ok|fail|info)|:(?:INVOKE|OK|FAIL|INFO))[ \t]+:?${OPERATION_NAME}|(?:^|\s)\d+[ \t]+(?!:f\s)(?::?[\w-]+[ \t]+)?:${OPERATION_NAME}|(?:^|\s)\d+[ \t]+:(?:invoke|ok|fail|info)\b`,
+);
+const LOGGER_TIME = /(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)(?:[.,](\d{3}))?/;
+
+/** Returns the logger's time of a line in milliseconds, or NaN. */
+function parseLoggerTime(line: string): number {
+  const match = LOGGER_TIME.exec(line.slice(0, 60));
+  return match ? Date.parse(`${match[1]}T${match[2]}.${match[3] ?? '000'}Z`) : Number.NaN;
+}
 
 /**
  * Parses the rest of a `:fail` or `:info` line: the value, then an optional error. Some loggers write only
@@ -38,9 +51,10 @@ function parseValueAndError(text: string, offset: number): Pick<OperationEvent, 
   try {
     const [form, ...extraForms] = parseEdnForms(first, offset);
     const value = form?.value ?? null;
-    const isErrorKeyword = typeof value === 'string' && value.startsWith(':');
     const errorParts = extraForms.map((extra) => JSON.stringify(extra.value));
-    return { value, ...toErrorField(isErrorKeyword ? value : '', ...errorParts) };
+    return typeof value === 'string'
+      ? { value: undefined, ...toErrorField(value, ...errorParts) }
+      : { value, ...toErrorField(...errorParts) };
   } catch (error) {
     if (error instanceof ParseError) return { value: null, ...toErrorField(first) };
     throw error;
@@ -58,10 +72,14 @@ function parseEventLine({ text, offset: start, number }: Line, from: number): Op
     return match;
   };
   const process = takeWord(/^(?:\d+|:[\w-]+)$/, 'the number of a process');
-  if (process.startsWith(':')) return null;
-  const typeName = takeWord(/^:(?:invoke|ok|fail|info)$/, ':invoke, :ok, :fail or :info').slice(1);
-  const type = eventTypes.find((eventType) => eventType === typeName) ?? 'info';
-  const f = takeWord(/^:[a-z][\w-]*$/, 'a function, as :read').slice(1);
+  const [phase = '', name] = process.startsWith(':') ? text.slice(offset).split(/\s+/, 2) : [];
+  if (isNemesis(process, phase.slice(1), name)) return null;
+  const type = takeWord(/^:(?:invoke|ok|fail|info)$/, ':invoke, :ok, :fail or :info').slice(
+    1,
+  ) as OperationEvent['type'];
+  const { type: f, defaultValue } = getOperationType(
+    takeWord(/^:[a-z][\w-]*$/, 'a function, as :read').slice(1),
+  );
   const rest = text.slice(offset);
   const payload =
     type === 'invoke' || type === 'ok'
@@ -72,7 +90,10 @@ function parseEventLine({ text, offset: start, number }: Line, from: number): Op
     type,
     f,
     ...payload,
-    value: normalizeValue(f, payload.value),
+    value: normalizeValue(
+      f,
+      isNil(payload.value) && defaultValue !== undefined ? defaultValue : payload.value,
+    ),
     time: number,
     line: number,
     offset: start,
@@ -90,24 +111,32 @@ export function parseJepsenLog(text: string, name: string, options: ParseOptions
   // A file that starts with a bare event, like `history.txt`, must contain only events. Logger output may
   // contain other lines.
   const allowsOtherLines = findEventStart(lines[0]?.text ?? '') !== 0;
+  const times: number[] = [];
   const events = lines.flatMap((line) => {
     const from = findEventStart(line.text);
-    if (from < 0 && allowsOtherLines) return [];
-    return parseEventLine(line, Math.max(from, 0)) ?? [];
+    if (from < 0 && allowsOtherLines) {
+      if (!DAMAGED_EVENT.test(line.text)) return [];
+      throw new ParseError(
+        line.offset,
+        'This line looks like an event, but isn’t one. Write it as “0 :ok :read 1”, or remove it.',
+      );
+    }
+    const event = parseEventLine(line, Math.max(from, 0));
+    if (event) times.push(parseLoggerTime(line.text.slice(0, from)));
+    return event ?? [];
   });
   if (!lines.some((line) => isJepsenLine(line.text))) {
     const lineFormat = 'INFO  jepsen.util - process :type :function value';
     throw new ParseError(0, `A line of a Jepsen log is "${lineFormat}", and there is none here.`);
   }
-  return [historyFromEvents(events, name, options, LOG_DIALECT)];
+  const indices = events.map(({ line }) => line);
+  const list = { events, times: times.some(Number.isNaN) ? null : times, indices, isLog: true, remarks: [] };
+  return [historyFromEvents(list, { name }, options)];
 }
-
-const EDN_DIALECT: Dialect = { isNilUnknown: true, casMismatches: ['mismatch-error'] };
 
 /**
  * Parses a Jepsen or Knossos EDN history: event maps, either in sequence or in one vector. Their order serves
- * as time. By default, `:fail` means that the operation had no effect, and a read of nil means that the
- * result is unknown.
+ * as time.
  * @throws {ParseError}
  */
 export function parseJepsenEdn(text: string, name: string, options: ParseOptions): readonly ParsedHistory[] {
@@ -117,6 +146,5 @@ export function parseJepsenEdn(text: string, name: string, options: ParseOptions
     forms.map(({ offset }) => offset),
   );
   const maps = forms.map(({ offset, value }, i) => ({ map: value, offset, line: lines[i] ?? 1 }));
-  const { events, remarks } = parseEventMaps(maps);
-  return [historyFromEvents(events, name, options, EDN_DIALECT, remarks)];
+  return [historyFromEvents(parseEventMaps(maps, options, 'edn'), { name }, options)];
 }

@@ -1,214 +1,263 @@
 /**
- * Parses JSON histories: the native format, a bare array of operations, or Jepsen-style events (as an array
- * or as JSON Lines).
- *
- * In the native format, unknown fields of a history are ignored. Unknown fields of an operation are errors,
- * because a misspelled `outcome` would silently change the verdict. An operation may name its type `f`, as Jepsen
- * does. Its `type` is then Jepsen's too: ok, fail or info.
+ * Parses JSON histories: a list of operations with a start and an end, or of events, as an array or as JSON
+ * Lines. An object around the list can declare the data type and the initial value.
  */
 
-import { type History, type HistoryOperation, type ObjectName, objectNames } from '#/engine/checkers';
+import { type HistoryOperation, type ObjectName, objectNames } from '#/engine/checkers';
 import type { Json } from '#/engine/sim';
-import { getEventType, isEvent, parseEventMaps, stripColon } from './event-maps';
-import { expandOperationType } from './expand-operation-type';
-import { createCasRemark, historyFromEvents } from './history-from-events';
+import { parseEventMaps } from './event-maps';
+import { historyFromEvents } from './history-from-events';
 import { inferOperationKeys } from './infer-keys';
+import { describeReplies, type InterpretedOperation, interpretReply } from './interpret-reply';
 import { type JsonDocument, type JsonPath, parseJsonDocument } from './json-parser';
 import { isJsonObject } from './json-values';
-import type { Dialect } from './pair-events';
+import { normalizeWord, QUERY_TYPES } from './operation-types';
 import { getLineNumbers, MAX_OPERATIONS, ParseError } from './parse-error';
-import type { ParseOptions, ParseRemark } from './parse-options';
+import type { ParseOptions } from './parse-options';
 import { isTime, normalizeTimes } from './precise-numbers';
+import { type Call, isNemesis, isNil, readCall, validateLockValue } from './read-call';
 import {
-  getLeftOutRemarks,
-  getMissingResultWarnings,
-  type ParsedHistory,
-  validateHistory,
-} from './validate-history';
+  createFieldReader,
+  createIgnoreChoice,
+  describeUnknownField,
+  isIntervalName,
+  quote,
+  type RecordFields,
+  type Refuse,
+} from './record-fields';
+import { settleAssumptions } from './settle-assumptions';
+import { type Declarations, type ParsedHistory, validateHistory } from './validate-history';
 
-const OUTCOMES = ['ok', 'failed', 'unknown'] as const;
-const OPERATION_FIELDS = [
-  'process',
-  'type',
-  'f',
-  'key',
-  'value',
-  'result',
-  'start',
-  'end',
-  'outcome',
-  'id',
-  'note',
-];
+/** The names of a history's own fields, as `normalizeWord` spells them. */
+const HEADER_NAMES = {
+  ops: /^(?:ops|operations|history|events|log|trace|calls)$/,
+  initial: /^(?:init|initial(?:values?|state)?)$/,
+  model: /^(?:model|type|datatype|object)$/,
+  name: /^name$/,
+  replicas: /^replicas$/,
+  harmless:
+    /^(?:\$schema|id|title|description|notes?|comments?|source|system|test|scenario|author|date|version|verdict|expected|dependsondefinition)$/,
+} as const;
+type HeaderField = keyof typeof HEADER_NAMES;
 
-/** Throws a ParseError at the position of `path`. */
-type FailAt = (path: JsonPath, reason: string) => never;
+const getHeaderField = (name: string) =>
+  (Object.keys(HEADER_NAMES) as HeaderField[]).find((field) => HEADER_NAMES[field].test(normalizeWord(name)));
 
-function parseString(value: Json | undefined, path: JsonPath, fail: FailAt): string {
-  if (typeof value === 'number') return String(value);
-  if (typeof value === 'string') return value;
-  return fail(path, `${String(path.at(-1))} is missing or is no text.`);
+interface Header {
+  readonly declared: Declarations;
+  readonly records: readonly Json[];
+  readonly recordsPath: JsonPath;
+  readonly getInitialOffset: () => number;
 }
 
-const JEPSEN_OUTCOMES = { ok: 'ok', fail: 'failed', info: 'unknown', invoke: undefined } as const;
-
-/** Reads an operation's type and outcome, in our words or in Jepsen's. */
-function parseTypeAndOutcome(json: Readonly<Record<string, Json>>, path: JsonPath, fail: FailAt) {
-  if (json.f === undefined)
-    return { type: parseString(json.type, [...path, 'type'], fail), outcome: json.outcome };
-  const type = stripColon(json.f) ?? fail([...path, 'f'], 'f is the name of an operation, such as "read".');
-  if (json.type === undefined) return { type, outcome: json.outcome };
-  const outcome = JEPSEN_OUTCOMES[getEventType(json.type) ?? 'invoke'];
-  if (!outcome) fail([...path, 'type'], 'With f and start, type is one of ok, fail, info.');
-  if (json.outcome !== undefined && json.outcome !== outcome)
-    fail([...path, 'outcome'], 'type and outcome disagree. Remove one of them.');
-  return { type, outcome };
-}
-
-/** Parses one operation, given its normalized start and end times. */
-function parseOperation(
+function parseHeader(
   json: Json,
-  [start, end]: readonly (number | null)[],
   path: JsonPath,
-  fail: FailAt,
-): HistoryOperation {
-  if (!isJsonObject(json)) return fail(path, 'An operation is an object, {"process", "type", …}.');
-  for (const name of Object.keys(json)) {
-    if (!OPERATION_FIELDS.includes(name)) fail([...path, name], `An operation has no member called ${name}.`);
+  defaultName: string,
+  options: ParseOptions,
+  { getOffset }: JsonDocument,
+): Header {
+  if (Array.isArray(json))
+    return {
+      declared: { name: defaultName },
+      records: json,
+      recordsPath: path,
+      getInitialOffset: () => getOffset(path),
+    };
+  const refuse: Refuse = (reason, name, choices) => {
+    throw new ParseError(
+      getOffset(name === undefined ? path : [...path, name]),
+      reason,
+      choices && { choices },
+    );
+  };
+  if (!isJsonObject(json)) return refuse('A history is an object, {"name", "initial", "ops"}.');
+  const names: Partial<Record<HeaderField, string>> = {};
+  const unknownNames: string[] = [];
+  for (const name of Object.keys(json).filter((each) => !options.ignore?.includes(each))) {
+    const field = getHeaderField(name);
+    if (field === undefined) unknownNames.push(name);
+    else if (field === 'harmless' || names[field] === undefined) names[field] = name;
+    else refuse(`${quote(names[field])} and ${quote(name)} mean the same. Keep one of them.`, name);
   }
-  const process = parseString(json.process, [...path, 'process'], fail);
-  const { type, outcome = 'ok' } = parseTypeAndOutcome(json, path, fail);
-  if (json.f !== undefined && json.start === undefined)
-    fail(path, 'Give each operation a start and an end, or write it as two events, of type invoke and ok.');
-  if (typeof start !== 'number') return fail([...path, 'start'], 'start is missing or is no number.');
-  if (json.end !== null && typeof end !== 'number') {
-    return fail([...path, 'end'], 'end is missing or is no number: null means that no reply was ever seen.');
+  const [records, initial, model, name, replicas] = [
+    names.ops,
+    names.initial,
+    names.model,
+    names.name,
+    names.replicas,
+  ].map((each) => (each === undefined ? undefined : json[each]));
+  if (!Array.isArray(records))
+    return refuse('ops is missing or is no list. Put all operations in one list, called ops.', names.ops);
+  const [unknownName] = unknownNames;
+  if (unknownName !== undefined) {
+    const reason = `The field ${quote(unknownName)} is unknown, and the verdict may depend on it. Rename it to initial, model, replicas or name. Or ignore it, if it is none of these.`;
+    refuse(reason, unknownName, [createIgnoreChoice(unknownNames, options)]);
   }
-  if (typeof end === 'number' && end < start) {
-    fail([...path, 'end'], `It ends at ${json.end}, before it starts at ${json.start}.`);
-  }
-  const validOutcome = OUTCOMES.find((candidate) => candidate === outcome);
-  if (!validOutcome) return fail([...path, 'outcome'], `outcome is one of ${OUTCOMES.join(', ')}.`);
+  if (name !== undefined && typeof name !== 'string') return refuse('name is a text.', names.name);
+  if (replicas !== undefined && !isJsonObject(replicas))
+    return refuse('replicas is an object that says what each replica holds at the end.', names.replicas, [
+      createIgnoreChoice([names.replicas as string], options),
+    ]);
+  const object: ObjectName | undefined = objectNames.find((each) => each === model);
+  if (names.model !== undefined && !object)
+    refuse(
+      `${names.model} is one of ${objectNames.join(', ')}. Without it, the operations decide.`,
+      names.model,
+      [createIgnoreChoice([names.model], options)],
+    );
+  const isExport = Object.keys(json).join().replace(',replicas', '') === 'name,model,initial,ops';
   return {
-    process,
-    type: expandOperationType(type),
-    ...(json.key === undefined ? {} : { key: parseString(json.key, [...path, 'key'], fail) }),
-    ...(json.value === undefined ? {} : { value: json.value }),
-    ...(json.result === undefined ? {} : { result: json.result }),
-    start,
-    end: end ?? null,
-    outcome: validOutcome,
+    declared: { name: name ?? defaultName, object, initial, replicas, isExport },
+    records,
+    recordsPath: [...path, names.ops as string],
+    getInitialOffset: () => getOffset([...path, names.initial ?? 'initial']),
   };
 }
 
-function parseObjectName(model: Json | undefined, path: JsonPath, fail: FailAt): ObjectName | null {
-  if (model === undefined) return null;
-  const object = objectNames.find((name) => name === model);
-  return object ?? fail([...path, 'model'], `model is one of ${objectNames.join(', ')}.`);
+interface OperationRecord {
+  /** In the file's list. */
+  readonly index: number;
+  readonly fields: RecordFields;
+  readonly call: Call;
+  readonly refuse: Refuse;
 }
 
-/** Parses the operations, with a remark if their times had to be converted to offsets. */
-function parseOperations(ops: readonly Json[], path: JsonPath, fail: FailAt) {
-  const rawTimes = ops.flatMap((op) =>
-    isJsonObject(op) ? [op.start ?? null, op.end ?? null] : [null, null],
-  );
-  const { times, baseTime } = normalizeTimes(rawTimes.map((time) => (isTime(time) ? time : null)));
-  const operations = ops.map((op, i) =>
-    parseOperation(op, times.slice(2 * i, 2 * i + 2), [...path, i], fail),
-  );
-  const text = `Times are counted from the first of them, ${baseTime}.`;
-  return { operations, remarks: baseTime === null ? [] : [{ text }] };
-}
-
-const isFailedCas = ({ type, outcome }: HistoryOperation): boolean => type === 'cas' && outcome === 'failed';
-
-/**
- * Parses one native history: an object with `ops`, or a bare array of operations.
- * @throws {ParseError}
- */
-function parseNativeHistory(
-  json: Json,
-  path: JsonPath,
-  name: string,
+function readOperationRecords(
+  { records, recordsPath, declared }: Header,
   options: ParseOptions,
-  fail: FailAt,
-  getOffset: (path: JsonPath) => number,
-): ParsedHistory {
-  const isBareArray = Array.isArray(json);
-  if (!isBareArray && !isJsonObject(json))
-    return fail(path, 'A history is an object, {"name", "initial", "ops"}.');
-  const members = isBareArray ? { ops: json } : json;
-  const { ops, initial, replicas, name: statedName, model } = members as { readonly [name: string]: Json };
-  const opsPath: JsonPath = isBareArray ? path : [...path, 'ops'];
-  if (!Array.isArray(ops)) return fail(opsPath, 'ops is missing or is no list.');
-  if (statedName !== undefined && typeof statedName !== 'string') fail([...path, 'name'], 'name is a text.');
-  if (replicas !== undefined && !isJsonObject(replicas)) {
-    return fail([...path, 'replicas'], 'replicas is an object that says what each replica holds at the end.');
-  }
-  const object = parseObjectName(model, path, fail);
-  const parsed = parseOperations(ops as readonly Json[], opsPath, fail);
-  const getOperationOffset = (index: number, member?: string) =>
-    getOffset([...opsPath, index, ...(member === undefined ? [] : [member])]);
-  const keyed = inferOperationKeys(parsed.operations, object, options, getOperationOffset);
-  const isCasMismatch = options.cas === 'answered';
-  const failedCasCount = keyed.operations.filter(isFailedCas).length;
-  const history: History = {
-    name: typeof statedName === 'string' ? statedName : name,
-    initial: initial ?? null,
-    operations: keyed.operations.map((op) =>
-      isCasMismatch && isFailedCas(op) ? { ...op, outcome: 'ok', result: false } : op,
-    ),
-    ...(replicas === undefined ? {} : { replicas }),
+  { getOffset }: JsonDocument,
+): readonly OperationRecord[] {
+  const readFields = createFieldReader(options);
+  const sorted = records.flatMap((record, index) => {
+    const refuse: Refuse = (reason, name, choices) => {
+      const offset = getOffset([...recordsPath, index, ...(name === undefined ? [] : [name])]);
+      throw new ParseError(offset, `Operation ${index + 1}: ${reason}`, choices && { choices });
+    };
+    const fields = readFields(record, refuse);
+    return isNemesis(fields.values.process, fields.values.phase, fields.values.f)
+      ? []
+      : { index, fields, refuse };
+  });
+  return sorted.map(({ index, fields, refuse }) => {
+    const { values, names, unknownNames } = fields;
+    const [unknownName] = unknownNames;
+    if (unknownName !== undefined) {
+      const allNames = new Set(sorted.flatMap((each) => each.fields.unknownNames));
+      refuse(describeUnknownField(unknownName), unknownName, [createIgnoreChoice([...allNames], options)]);
+    }
+    if (!isTime(values.start))
+      refuse(
+        'start is missing, or is no number or ISO date. Give every operation a start and an end.',
+        names.start,
+      );
+    if (values.phase === 'invoke') refuse('With a start, type is one of ok, fail, info.', names.phase);
+    if (names.time !== undefined)
+      refuse(`It has a start, and also ${quote(names.time)}. If that is its end, call it end.`, names.time, [
+        createIgnoreChoice([names.time], options),
+      ]);
+    const call = readCall(fields, options, refuse);
+    if (!isTime(values.end) && values.end !== null && (values.end !== undefined || call.type === 'ok'))
+      refuse('end is missing, or is no number or ISO date. Write null if no reply was ever seen.', names.end);
+    if (declared.isExport && call.type !== 'ok' && names.status === 'outcome')
+      return { index, fields, call, refuse };
+    const hasAnswer = QUERY_TYPES.has(call.f)
+      ? !isNil(call.value)
+      : call.isRefused || typeof values.result === 'boolean';
+    if (hasAnswer && call.type === 'ok' && values.end === null)
+      refuse('It has an answer, but no end. Give the time at which the answer came.', names.end);
+    if (hasAnswer && call.type !== 'ok' && QUERY_TYPES.has(call.f))
+      refuse(
+        `It did not succeed, but has the answer ${quote(call.value)}. Remove the answer, or record it as ok.`,
+        names.result ?? names.value,
+      );
+    if (!declared.isExport) validateLockValue(call, fields, options, refuse);
+    return { index, fields, call, refuse };
+  });
+}
+
+/** Parses operations that have a start and an end. */
+function parseOperations(header: Header, options: ParseOptions, document: JsonDocument): ParsedHistory {
+  const { declared, recordsPath, getInitialOffset } = header;
+  const records = readOperationRecords(header, options, document);
+  const { times, baseTime } = normalizeTimes(
+    records.flatMap(({ fields: { values } }) => [values.start ?? null, values.end ?? null]),
+  );
+  const getOffset = (i: number, member?: 'type' | 'value') => {
+    const { index, fields } = records[i] as OperationRecord;
+    const name = member && fields.names[member === 'type' ? 'f' : member];
+    return document.getOffset([...recordsPath, index, ...(name === undefined ? [] : [name])]);
   };
-  const remarks: readonly ParseRemark[] = [
-    ...parsed.remarks,
-    ...keyed.remarks,
-    ...(failedCasCount > 0 ? [createCasRemark(failedCasCount, 'no-error', isCasMismatch)] : []),
-    ...getMissingResultWarnings(keyed.operations),
-    ...getLeftOutRemarks(keyed.operations.filter((op) => !isFailedCas(op))),
-  ];
-  return validateHistory(
-    history,
-    { object, hasInitial: initial !== undefined },
-    options,
-    {
-      history: () => getOffset(path),
-      initial: () => getOffset([...path, 'initial']),
-      operation: getOperationOffset,
-    },
-    remarks,
-  );
+  const types = new Set(records.map(({ call }) => call.f));
+
+  return settleAssumptions((chosen) => {
+    const policy = { ...chosen, types };
+    const interpreted = records.map(
+      ({ call, fields: { values, names }, refuse }, i): InterpretedOperation => {
+        const [start, end] = [times[2 * i] ?? null, times[2 * i + 1] ?? null];
+        if (start === null || (end === null && !isNil(values.end)))
+          return refuse('Its times are too large or too fine to compare.', names.start);
+        if (end !== null && end < start)
+          refuse(`It ends at ${values.end}, before it starts at ${values.start}.`, names.end);
+        // In our own files, "failed" has one meaning, and an operation keeps the value that it was drawn with.
+        const isVerbatim =
+          declared.isExport &&
+          call.type !== 'ok' &&
+          names.status === 'outcome' &&
+          call.error === undefined &&
+          chosen.cas === undefined;
+        const { fields, ambiguity } = isVerbatim
+          ? { fields: copyFields(call, values), ambiguity: undefined }
+          : interpretReply(call.f, call.value, call, policy);
+        const operation: HistoryOperation = {
+          process: call.process,
+          ...(call.key === undefined ? {} : { key: call.key }),
+          ...fields,
+          start,
+          end,
+        };
+        return { operation, ambiguity, getOffset: () => getOffset(i) };
+      },
+    );
+    const keyed = inferOperationKeys(
+      interpreted.map(({ operation }) => operation),
+      declared.object ?? null,
+      chosen,
+      getOffset,
+    );
+    const replies = describeReplies(interpreted, policy);
+    const parsed = validateHistory(
+      keyed.operations,
+      declared,
+      chosen,
+      { initial: getInitialOffset, operation: getOffset },
+      [
+        ...(baseTime === null ? [] : [{ text: `Times are counted from the first of them, ${baseTime}.` }]),
+        ...keyed.remarks,
+        ...replies.remarks,
+      ],
+    );
+    return { parsed, assumptions: replies.assumptions };
+  }, options);
 }
 
-const JSON_DIALECT: Dialect = { isNilUnknown: false, casMismatches: ['mismatch-error'] };
+const copyFields = ({ f, type, value }: Call, { result }: RecordFields['values']) =>
+  ({
+    type: f,
+    ...(value === undefined ? {} : { value }),
+    ...(result === undefined ? {} : { result }),
+    outcome: type === 'fail' ? 'failed' : 'unknown',
+  }) as const;
 
-/** Common names for the field that holds the events. */
-const EVENT_LIST_FIELDS = ['history', 'events', 'ops', 'operations'];
-
-/** Returns the path of the event array, at the root or one level down, or null. */
-function findEventList(root: Json): JsonPath | null {
-  const isEventList = (list: Json | undefined) => Array.isArray(list) && isEvent(list[0]);
-  if (isEventList(root)) return [];
-  const name = isJsonObject(root) ? EVENT_LIST_FIELDS.find((member) => isEventList(root[member])) : undefined;
-  return name === undefined ? null : [name];
+/** Events, and operations without times, have neither a start nor an end. */
+function isEvent(record: Json | undefined, options: ParseOptions): boolean {
+  if (!isJsonObject(record)) return false;
+  return !Object.keys(record).some((name) => isIntervalName(name) && !options.ignore?.includes(name));
 }
 
-function parseEventList(
-  text: string,
-  { value, getItemOffsets }: JsonDocument,
-  path: JsonPath,
-  name: string,
-  options: ParseOptions,
-) {
-  const offsets = getItemOffsets(path);
-  const lines = getLineNumbers(text, offsets);
-  const list = (path.length === 0 ? value : (value as Record<string, Json>)[path[0] as string]) as Json[];
-  const maps = list.map((map, i) => ({ map, offset: offsets[i] ?? 0, line: lines[i] ?? 1 }));
-  const { events, remarks } = parseEventMaps(maps);
-  const initial = isJsonObject(value) ? value.initial : undefined;
-  const optionsWithInitial = initial === undefined ? options : { initial, ...options };
-  return historyFromEvents(events, name, optionsWithInitial, JSON_DIALECT, remarks);
-}
+const isHistory = (json: Json | undefined): boolean =>
+  !isJsonObject(json) ||
+  Object.keys(json).some((name) => getHeaderField(name) === 'ops' && Array.isArray(json[name]));
 
 /** @throws {ParseError} */
 export function parseJsonHistories(
@@ -217,22 +266,24 @@ export function parseJsonHistories(
   options: ParseOptions,
 ): readonly ParsedHistory[] {
   const document = parseJsonDocument(text);
-  const { value: root, getOffset } = document;
-  const eventsPath = findEventList(root);
-  if (eventsPath) return [parseEventList(text, document, eventsPath, name, options)];
-  const fail: FailAt = (path, reason) => {
-    throw new ParseError(getOffset(path), reason);
-  };
-  const countOperations = (json: Json) =>
-    isJsonObject(json) && Array.isArray(json.ops) ? json.ops.length : 0;
-  const isOperation = (json: Json | undefined) => isJsonObject(json) && ('start' in json || 'f' in json);
-  const isCollection = Array.isArray(root) && !isOperation(root[0]);
-  const histories = isCollection ? (root as readonly Json[]) : [root];
-  let operationCount = Array.isArray(root) && !isCollection ? root.length : 0;
-  return histories.map((json, i) => {
+  const { value: root } = document;
+  if (Array.isArray(root) && root.length === 0)
+    throw new ParseError(0, 'The list is empty, so there is nothing to check.');
+  const isCollection = Array.isArray(root) && isHistory(root[0]);
+  let operationCount = 0;
+  return (isCollection ? (root as readonly Json[]) : [root]).map((json, i) => {
     const path = isCollection ? [i] : [];
-    operationCount += countOperations(json);
-    if (operationCount > MAX_OPERATIONS) fail(path, `More than ${MAX_OPERATIONS} operations.`);
-    return parseNativeHistory(json, path, isCollection ? `${name} ${i + 1}` : name, options, fail, getOffset);
+    const header = parseHeader(json, path, isCollection ? `${name} ${i + 1}` : name, options, document);
+    const { records, recordsPath, declared } = header;
+    if (!isCollection && isEvent(records[0], options)) {
+      const offsets = document.getItemOffsets(recordsPath);
+      const lines = getLineNumbers(text, offsets);
+      const maps = records.map((map, j) => ({ map, offset: offsets[j] ?? 0, line: lines[j] ?? 1 }));
+      return historyFromEvents(parseEventMaps(maps, options, 'json'), declared, options);
+    }
+    operationCount += records.length;
+    if (operationCount > MAX_OPERATIONS)
+      throw new ParseError(document.getOffset(path), `More than ${MAX_OPERATIONS} operations.`);
+    return parseOperations(header, options, document);
   });
 }

@@ -18,12 +18,12 @@ export function parseInput(text: string, options: ParseHistoriesOptions = {}): P
   return escaped.ok || escaped.isUnsupported ? escaped : { ...escaped, example: selectExample(text) };
 }
 
-/** Keeps only the suggested options with which the text can be parsed. */
+/** Keeps only the suggested options with which the text can be parsed, or leads to another choice. */
 function dropFailingChoices(parsed: ParsedInput, text: string, options: ParseHistoriesOptions): ParsedInput {
   if (parsed.ok || parsed.isUnsupported || !parsed.choices) return parsed;
   const choices = parsed.choices.filter((choice) => {
     const retry = parseHistories(text, { ...options, ...choice.options });
-    return retry.ok || retry.isUnsupported;
+    return retry.ok || retry.isUnsupported || (retry.choices?.length ?? 0) > 0;
   });
   return { ...parsed, choices };
 }

@@ -9,6 +9,9 @@ import type { Json } from '#/engine/sim';
 export const keyModes = ['pairs', 'none'] as const;
 export const nilModes = ['empty', 'unknown'] as const;
 export const casModes = ['answered', 'nothing'] as const;
+export const orderModes = ['index', 'time'] as const;
+export const overlapModes = ['none', 'any'] as const;
+export const lockModes = ['strict', 'loose'] as const;
 
 export interface ParseOptions {
   /**
@@ -23,16 +26,21 @@ export interface ParseOptions {
   readonly initial?: Json;
   /** Whether values are [key, value] pairs. Inferred by default. */
   readonly keys?: (typeof keyModes)[number];
-  /**
-   * Whether a read of nil means that no value was stored, or that the result is unknown. The default depends
-   * on the format.
-   */
+  /** Whether a read of nil found nothing, which is the default, or has an unknown result, as in Knossos. */
   readonly nil?: (typeof nilModes)[number];
   /**
    * Whether a compare-and-set that failed found another value (`answered`) or had no effect (`nothing`).
    * The default depends on its error and on the format. Errors such as timeouts always mean no effect.
    */
   readonly cas?: (typeof casModes)[number];
+  /** What orders the events if their indices, or a log's lines, disagree with their times. */
+  readonly order?: (typeof orderModes)[number];
+  /** Whether operations that were recorded without a start may overlap those of other processes. */
+  readonly overlap?: (typeof overlapModes)[number];
+  /** If `strict`, only a lock's holder may release it, and a free lock may not be refused. */
+  readonly lock?: (typeof lockModes)[number];
+  /** The names of fields that don't matter. */
+  readonly ignore?: readonly string[];
 }
 
 /** An alternative interpretation of the same text. */

@@ -1,9 +1,10 @@
 /** Reads histories as textbooks and exams write them, with one line per process: `P1: W(x)1 R(y)0`, or `A: q.enq(1) q.deq(1)`. */
 
 import type { HistoryOperation } from '#/engine/checkers';
-import { expandOperationType } from './expand-operation-type';
+import { getOperationType } from './operation-types';
 import { type Line, MAX_OPERATIONS, ParseError, splitLines } from './parse-error';
 import type { ParseOptions } from './parse-options';
+import { isLosslessNumber } from './precise-numbers';
 import { type ParsedHistory, validateHistory } from './validate-history';
 
 const TAB_WIDTH = 8;
@@ -51,7 +52,7 @@ export const isTextbookNotation = (text: string): boolean =>
 
 function parseValue(text: string): string | number | null {
   if (/^(nil|null|none|⊥|∅)$/i.test(text)) return null;
-  return /^-?\d{1,15}(\.\d+)?$/.test(text) ? Number(text) : text;
+  return /^-?\d{1,15}(\.\d+)?$/.test(text) && isLosslessNumber(text) ? Number(text) : text;
 }
 
 /** Indices of a line's characters, both inclusive. */
@@ -89,7 +90,7 @@ function matchCall(text: string, index: number) {
   const method = matchAt(METHOD_CALL, text, index);
   if (method) {
     const [whole, key, name = '', inside, after] = method;
-    const type = expandOperationType(name.toLowerCase());
+    const { type } = getOperationType(name);
     const valueText = (inside ?? after) as string;
     const isEmpty = (type === 'dequeue' || type === 'pop') && /^empty$/i.test(valueText);
     return { type, ...(key && { key }), value: isEmpty ? null : parseValue(valueText), length: whole.length };
@@ -167,12 +168,17 @@ export function parseTextbookNotation(text: string, name: string, options: Parse
       throw new ParseError(line.offset, `A history has at most ${MAX_OPERATIONS} operations.`);
   }
   const operations = parsed.map(({ operation }) => operation);
-  const unnamed = parsed.find(({ operation }) => operation.key === undefined);
-  if (unnamed && operations.some(({ key }) => key !== undefined))
-    throw new ParseError(
-      unnamed.offset,
-      'Other operations name their object, so name it here too, as in q.enq(1).',
-    );
+  const spellings = new Map<string, string>();
+  for (const { operation, offset } of parsed) {
+    const { key = '' } = operation;
+    const other = spellings.get(key.toLowerCase()) ?? key;
+    if (other !== key)
+      throw new ParseError(
+        offset,
+        `Are ${other} and ${key} the same variable? Spell them alike, or use another letter.`,
+      );
+    spellings.set(key.toLowerCase(), key);
+  }
   const isRead = (value: number | null) => operations.some((op) => op.type === 'read' && op.value === value);
   const startsAtZero = options.initial === undefined && isRead(0) && !isRead(null);
   const zeroRemark = {
@@ -182,10 +188,10 @@ export function parseTextbookNotation(text: string, name: string, options: Parse
   } as const;
   return [
     validateHistory(
-      { name, initial: startsAtZero ? 0 : null, operations },
-      { object: null, hasInitial: true },
+      operations,
+      { name, initial: startsAtZero ? 0 : null },
       options,
-      { history: () => 0, initial: () => 0, operation: (index) => parsed[index]?.offset ?? 0 },
+      { initial: () => 0, operation: (index) => parsed[index]?.offset ?? 0 },
       [{ text: TIME_WARNING, isWarning: true }, ...(startsAtZero ? [zeroRemark] : [])],
     ),
   ];

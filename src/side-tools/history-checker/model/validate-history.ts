@@ -12,17 +12,20 @@ import {
   type ObjectName,
   objectNames,
 } from '#/engine/checkers';
-import { capitalize, formatCount, formatList } from '#/engine/text';
+import type { Json } from '#/engine/sim';
+import { capitalize, formatList } from '#/engine/text';
+import { findUncheckedPart, findUnusedInitialKey } from './find-unchecked-part';
 import { resolveInitialValues } from './initial-values';
 import { isJsonObject } from './json-values';
+import { OPERATION_TYPES, unifyTypes } from './operation-types';
 import { ParseError } from './parse-error';
 import type { ParseOptions, ParseRemark } from './parse-options';
+import { quote } from './record-fields';
 
 /** Locates a history's fields in the source text, for error positions. */
 interface HistoryOffsets {
-  readonly history: () => number;
   readonly initial: () => number;
-  readonly operation: (index: number, member?: keyof HistoryOperation) => number;
+  readonly operation: (index: number, member?: 'type' | 'value') => number;
 }
 
 /** Where the object type came from. `operations` means that it was inferred. */
@@ -35,11 +38,6 @@ export interface ParsedHistory {
   /** The assumptions that the parser made. */
   readonly remarks: readonly ParseRemark[];
 }
-
-/** The operation types of all objects. */
-export const OPERATION_TYPES: ReadonlySet<string> = new Set(
-  objectNames.flatMap((name) => getSequentialObject(name).types),
-);
 
 /** Sets and counters have the same operations, so decide by their values. */
 function inferSetOrCounter({ initial, operations }: History): ObjectName {
@@ -109,43 +107,28 @@ function validateProcesses(operations: readonly HistoryOperation[], offsets: His
   }
 }
 
-/** Warns about completed reads without a value, which match any state. */
-export function getMissingResultWarnings(operations: readonly HistoryOperation[]): readonly ParseRemark[] {
-  const count = operations.filter(
-    (op) => (op.type === 'read' || op.type === 'get') && isOk(op) && op.value === undefined,
-  ).length;
-  const text = `${count} completed ${count === 1 ? 'read has no value, and was' : 'reads have no value, and were'} ignored.`;
-  return count === 0 ? [] : [{ text, isWarning: true }];
-}
-
-/**
- * Counts the failures that the check leaves out. Reads get a warning, because their error may have been an answer.
- * @param droppedReadCount Reads without a result that are not among the operations.
- */
-export function getLeftOutRemarks(
-  operations: readonly HistoryOperation[],
-  droppedReadCount = 0,
-): readonly ParseRemark[] {
-  const failed = operations.filter(({ outcome }) => outcome === 'failed');
-  const updateCount = failed.filter(({ type }) => type !== 'read' && type !== 'get').length;
-  const readCount = droppedReadCount + failed.length - updateCount;
-  const remarks: ParseRemark[] = [];
-  if (readCount > 0) {
-    const text = `The check leaves out ${formatCount(readCount, 'read')} that failed or never returned.`;
-    remarks.push({ text, isWarning: true });
-  }
-  if (updateCount > 0) {
-    const text = `The check leaves out ${formatCount(updateCount, 'operation')} that failed and so had no effect.`;
-    remarks.push({ text });
-  }
-  return remarks;
-}
-
 /** What the file declares about the history. */
-interface Declarations {
-  readonly object: ObjectName | null;
-  readonly hasInitial: boolean;
+export interface Declarations {
+  readonly name: string;
+  readonly object?: ObjectName | undefined;
+  readonly initial?: Json | undefined;
+  readonly replicas?: History['replicas'] | undefined;
+  /** True for a file as Faultline writes it. It may hold an unfinished drawing, which must open again. */
+  readonly isExport?: boolean;
 }
+
+/** Rewrites a lock as a register that holds its owner, or nothing while it is free. */
+function trackLockOwner({ result, ...op }: HistoryOperation): HistoryOperation {
+  // A process that continues after a timeout, such as 3/2, still holds what 3 held.
+  const owner = `held by ${op.process.replace(/\/\d+$/, '')}`;
+  const value = op.type === 'acquire' ? [null, owner] : [owner, null];
+  const isRefused = op.outcome === 'failed' && result === false;
+  return { ...op, type: 'cas', value, result: !isRefused, outcome: isRefused ? 'ok' : op.outcome };
+}
+
+const LOCK_OWNER_REMARK = {
+  text: 'The lock is checked as a register that names its holder, or holds nothing while it is free.',
+};
 
 /** Detects a key-value store that returns "" instead of null for a missing key. */
 function hasEmptyStringDefault({ operations }: History, object: ObjectName): boolean {
@@ -158,15 +141,22 @@ function hasEmptyStringDefault({ operations }: History, object: ObjectName): boo
  * @throws {ParseError}
  */
 export function validateHistory(
-  history: History,
+  operations: readonly HistoryOperation[],
   declared: Declarations,
   options: ParseOptions,
   offsets: HistoryOffsets,
   remarks: readonly ParseRemark[] = [],
 ): ParsedHistory {
+  const { name, replicas } = declared;
+  const history: History = {
+    name,
+    initial: declared.initial ?? null,
+    operations: unifyTypes(operations),
+    ...(replicas && { replicas }),
+  };
   const object = options.object ?? declared.object ?? inferObject(history, offsets);
   const isEmptyStringDefault =
-    options.initial === undefined && !declared.hasInitial && hasEmptyStringDefault(history, object);
+    options.initial === undefined && declared.initial === undefined && hasEmptyStringDefault(history, object);
   const defaultInitial = isEmptyStringDefault ? '' : history.initial;
   const initial = options.initial === undefined ? defaultInitial : options.initial;
   const resolved = { ...history, initial };
@@ -179,6 +169,25 @@ export function validateHistory(
     validateOperation(op, object, (member) => offsets.operation(index, member));
   });
   validateProcesses(resolved.operations, offsets);
+  const unchecked = declared.isExport ? null : findUncheckedPart(resolved, object);
+  if (unchecked) throw new ParseError(offsets.operation(unchecked.index), unchecked.reason);
+  const unusedKey = declared.isExport ? undefined : findUnusedInitialKey(resolved);
+  if (unusedKey !== undefined)
+    throw new ParseError(
+      offsets.initial(),
+      `The initial value names the key ${quote(unusedKey)}, which no operation uses, and lacks one that they do use. Correct the name, or list every key.`,
+    );
+  if (object === 'mutex' && options.lock === 'strict') {
+    if (initial !== null && initial !== false)
+      throw new ParseError(offsets.initial(), 'To check who holds a lock, it must begin free.');
+    const owned = { ...resolved, initial: null, operations: resolved.operations.map(trackLockOwner) };
+    return {
+      history: owned,
+      object: 'cas-register',
+      objectSource: 'operations',
+      remarks: [...remarks, LOCK_OWNER_REMARK],
+    };
+  }
   const text = 'A key without a write is taken to hold an empty text, since reads found one.';
   const defaultSource = declared.object ? 'file' : 'operations';
   return {

@@ -2,7 +2,7 @@
 
 import { readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { type ConfigureCommand, ExitCode, resolveUserPath, UsageError, withUsageErrors } from '#/cli/command';
+import { type ConfigureCommand, ExitCode, UsageError, withUsageErrors } from '#/cli/command';
 import { listIds } from '#/course/grading/successors';
 import { loadModule } from '#/course/puzzles/load-module';
 import type { LessonData } from '#/course/schema/lesson';
@@ -36,8 +36,7 @@ export const configure: ConfigureCommand = (command, { print, printEarly, readFi
     .argument('<folder>', 'a folder with the files that students downloaded from an assignment')
     .option('--assignment <link>', 'the link that the students got, in quotes (required)')
     .option('--out <file>', 'where to write the table (default: grades.csv in the folder)')
-    .action(async (folderName: string, { assignment: link, out }: { assignment?: string; out?: string }) => {
-      const folder = resolveUserPath(folderName);
+    .action(async (folder: string, { assignment: link, out }: { assignment?: string; out?: string }) => {
       if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
         throw new UsageError(`There is no folder ${folder}. Put the students’ files in one, and name it.`);
       const files = withUsageErrors(() => listFiles(folder)).map((path) => ({
@@ -78,7 +77,7 @@ export const configure: ConfigureCommand = (command, { print, printEarly, readFi
         printEarly([formatRow(result)]);
       }
 
-      const csv = out ? resolveUserPath(out) : join(folder, 'grades.csv');
+      const csv = out || join(folder, 'grades.csv');
       withUsageErrors(() => writeFileSync(csv, formatCsv(graded)));
       const json: GradeOutput = { csv, files: graded };
       print({

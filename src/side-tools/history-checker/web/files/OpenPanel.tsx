@@ -127,10 +127,14 @@ export function OpenPanel({ editor, hash, ref, loadParser = importParser }: Open
   } | null>(null);
   const fileInput = useRef<HTMLInputElement>(null);
 
-  function openHistory(opened: ParsedHistory | undefined): void {
+  function openHistory(opened: ParsedHistory | undefined, historyCount: number): void {
     if (!opened) return;
     setOpenedHistory(opened);
-    editor.open(createDraft(opened.history, opened.object, getWarnings(opened.remarks)));
+    const others =
+      historyCount > 1
+        ? [`It holds ${historyCount} histories. This verdict is only about “${opened.history.name}”.`]
+        : [];
+    editor.open(createDraft(opened.history, opened.object, [...others, ...getWarnings(opened.remarks)]));
     const { length } = opened.history.operations;
     setStatus(
       `${opened.history.name}: ${formatCount(length, 'operation')} on the timeline. Undo brings back what was there.`,
@@ -161,7 +165,7 @@ export function OpenPanel({ editor, hash, ref, loadParser = importParser }: Open
     setHistories(
       parsed.histories.length > 1 ? { sourceLabel, items: parsed.histories, selectedIndex: 0 } : null,
     );
-    openHistory(parsed.histories[0]);
+    openHistory(parsed.histories[0], parsed.histories.length);
   }
 
   async function openFile(file: File): Promise<void> {
@@ -213,7 +217,7 @@ export function OpenPanel({ editor, hash, ref, loadParser = importParser }: Open
       >
         <TextField
           label="Paste a history"
-          hint="Lines such as “P1: W(x)1 R(y)0” or “A: q.enq(1) q.deq(1)”, a Jepsen history or log, or a list of operations or events in JSON. A file can also be dropped anywhere on this page."
+          hint="Lines such as “P1: W(x)1 R(y)0” or “A: q.enq(1) q.deq(1)”, a Jepsen history or log, or a JSON list of operations, each with its process, type, value, start and end. A file can also be dropped anywhere on this page."
           rows={4}
           mono
           spellCheck={false}
@@ -249,7 +253,7 @@ export function OpenPanel({ editor, hash, ref, loadParser = importParser }: Open
           onChange={(value) => {
             const index = Number(value);
             setHistories({ ...histories, selectedIndex: index });
-            openHistory(histories.items[index]);
+            openHistory(histories.items[index], histories.items.length);
           }}
         />
       )}

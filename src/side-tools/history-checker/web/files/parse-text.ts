@@ -56,7 +56,5 @@ export async function parseText(
       reason: `${message} Use npm run lab -- check for longer histories.`,
     });
   }
-  if (parsed.histories.length === 0)
-    return toError({ line: 1, column: 1, reason: 'There is no history in it.' });
   return parsed;
 }
