@@ -25,6 +25,9 @@ it('takes paths from where npm was called, and prints them as they were typed', 
   onTestFinished(() => rmSync(folder, { recursive: true }));
   mkdirSync(join(folder, 'saved'));
   const env = { ...process.env, INIT_CWD: folder, npm_lifecycle_event: 'lab' };
-  const { stderr } = spawnSync(process.execPath, ['src/tooling/scripts/lab.mjs', 'system', 'saved'], { encoding: 'utf8', env });
+  const { stderr } = spawnSync(process.execPath, ['src/tooling/scripts/lab.mjs', 'system', 'saved'], {
+    encoding: 'utf8',
+    env,
+  });
   expect(stderr).toMatch(/^saved is a folder, not a file/);
 });

@@ -29,6 +29,7 @@ import { checkRecordedHistory } from '../model/check-recorded-history';
 import { parseInput } from '../model/parse-input';
 import {
   casModes,
+  failureModes,
   getWarnings,
   keyModes,
   lockModes,
@@ -84,6 +85,7 @@ export const configure: ConfigureCommand = (command, { readFile, print, warn }) 
         'strict: only the holder may release, and a free lock is never refused',
       ).choices(lockModes),
     )
+    .addOption(new Option('--failures <mode>', 'what a failed read or removal means').choices(failureModes))
     .option('--ignore <a,b>', 'fields that don’t matter', (text) => text.split(','))
     .option('--steps <n>', 'the search budget', integerBetween(1, 1_000_000_000_000))
     .option('--megabytes <n>', 'the memory budget', integerBetween(1, 4096))

@@ -38,10 +38,14 @@ describe('the launcher', () => {
   });
 
   it('finds a file in the folder where npm was called', () => {
-    const { status, stdout } = spawnSync(process.execPath, ['src/tooling/scripts/lab.mjs', 'check', 'history.edn'], {
-      encoding: 'utf8',
-      env: { ...process.env, INIT_CWD: folder, npm_lifecycle_event: 'lab' },
-    });
+    const { status, stdout } = spawnSync(
+      process.execPath,
+      ['src/tooling/scripts/lab.mjs', 'check', 'history.edn'],
+      {
+        encoding: 'utf8',
+        env: { ...process.env, INIT_CWD: folder, npm_lifecycle_event: 'lab' },
+      },
+    );
     expect(status).toBe(0);
     expect(stdout).toMatch(/^history\.edn: 1 operation/);
   });

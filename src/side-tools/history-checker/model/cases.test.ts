@@ -232,7 +232,9 @@ describe.each([
   });
 
   it('assumes only program order if there are no invocations', () => {
-    expect(checkText(format('0 ok txn [[:w :a 5]]', '1 ok txn [[:r :a nil]]'), { overlap: 'any' }).verdict).toBe('ok');
+    expect(
+      checkText(format('0 ok txn [[:w :a 5]]', '1 ok txn [[:r :a nil]]'), { overlap: 'any' }).verdict,
+    ).toBe('ok');
     expect(checkText(format('0 ok txn [[:w :a 5]]', '0 ok txn [[:r :a nil]]')).verdict).toBe('violated');
     expect(checkText(format('0 fail txn [[:w :a 5]]', '1 ok txn [[:r :a 5]]')).verdict).toBe('violated');
     expect(checkText(format('0 info txn [[:w :a 5]]', '1 ok txn [[:r :a 5]]')).verdict).toBe('ok');

@@ -110,6 +110,18 @@ export function parseEventMaps(
 
   const hasPhases = format === 'edn' || clientEvents.some(({ fields }) => fields.values.phase !== undefined);
   const [times, indices] = [readOrder(clientEvents, 'time'), readOrder(clientEvents, 'index')];
+  if (indices && new Set(indices).size < indices.length) {
+    const seen = new Set<number>();
+    const { fields, refuse } = clientEvents[
+      indices.findIndex((index) => seen.size === seen.add(index).size)
+    ] as ClientEvent;
+    const name = fields.names.index as string;
+    refuse(
+      `An earlier event has the same ${quote(name)}. Number the events of all processes together, and put each history in a file of its own.`,
+      name,
+      [createIgnoreChoice([name], options)],
+    );
+  }
   const order = indices ?? times;
   const positions = [...clientEvents.keys()];
   if (order) positions.sort((x, y) => (order[x] as number) - (order[y] as number));

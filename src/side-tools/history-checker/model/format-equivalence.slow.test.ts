@@ -39,7 +39,12 @@ const eventSequences = fc
       freeAt[process] = start + 1 + 4 * duration;
       const common = { process, f, key };
       events.push({ ...common, type: 'invoke', value: f === 'read' ? null : value, time: start });
-      events.push({ ...common, type: completionType, value: f === 'read' && completionType === 'info' ? null : value, time: start + 0.5 + 4 * duration });
+      events.push({
+        ...common,
+        type: completionType,
+        value: f === 'read' && completionType === 'info' ? null : value,
+        time: start + 0.5 + 4 * duration,
+      });
     }
     return events
       .sort((a, b) => a.time - b.time)

@@ -15,7 +15,7 @@ type Ambiguity = 'nil' | 'missing-key' | 'no-answer' | CasFailure;
 const casFailures = ['mismatch-error', 'no-error', 'unrecognized-error'] as const;
 type CasFailure = (typeof casFailures)[number];
 
-export interface ReplyPolicy extends Pick<ParseOptions, 'nil' | 'cas'> {
+export interface ReplyPolicy extends Pick<ParseOptions, 'nil' | 'cas' | 'failures'> {
   /** True for a Jepsen log, where a compare-and-set that fails without an error found another value. */
   readonly isLog?: boolean;
   /** The operation types of the history. */
@@ -53,8 +53,10 @@ function interpretFailure(
     if (policy.types.has('add')) return { fields: failed };
     return { fields: { ...foundNothing, type: isRead ? type : 'read' }, ambiguity: 'missing-key' };
   }
-  if (kind === null && (isRemoval || (isRead && isRefused)))
-    return policy.nil === 'empty' ? { fields: foundNothing } : { fields: failed, ambiguity: 'no-answer' };
+  if ((kind === null || kind === 'other' || kind === 'empty') && (isRemoval || (isRead && isRefused)))
+    return policy.failures === 'empty'
+      ? { fields: foundNothing }
+      : { fields: failed, ambiguity: 'no-answer' };
   const isOutage = kind === 'timeout' || kind === 'unavailable';
   if (type === 'acquire' && isRefused && !isOutage) return { fields: { ...failed, result: false } };
   if (type !== 'cas' || isOutage) return { fields: failed };
@@ -126,12 +128,12 @@ export function describeReplies(interpreted: readonly InterpretedOperation[], po
       NIL_UNKNOWN,
     );
   const [unanswered] = select('no-answer');
-  if (unanswered && policy.nil === undefined) {
+  if (unanswered && policy.failures === undefined) {
     assumptions.push({
-      question: `This ${unanswered.operation.type} by ${unanswered.operation.process} failed without a reason. Did operations like it find nothing, or get no answer?`,
+      question: `This ${unanswered.operation.type} by ${unanswered.operation.process} failed without a reason that the checker knows. Did operations like it find nothing, or get no answer?`,
       getOffset: unanswered.getOffset,
-      stricter: NIL_EMPTY,
-      assumed: NIL_UNKNOWN,
+      stricter: { label: 'They found nothing', options: { failures: 'empty' } },
+      assumed: { label: 'They got no answer', options: { failures: 'nothing' } },
     });
   }
   for (const failure of casFailures) {

@@ -120,6 +120,8 @@ interface OperationRecord {
   readonly index: number;
   readonly fields: RecordFields;
   readonly call: Call;
+  /** In an export, what an operation without an answer was drawn with. The page doesn't show it. */
+  readonly drawn?: Pick<HistoryOperation, 'value' | 'result'>;
   readonly refuse: Refuse;
 }
 
@@ -156,11 +158,26 @@ function readOperationRecords(
       refuse(`It has a start, and also ${quote(names.time)}. If that is its end, call it end.`, names.time, [
         createIgnoreChoice([names.time], options),
       ]);
-    const call = readCall(fields, options, refuse);
+    const isUnanswered =
+      declared.isExport &&
+      names.status === 'outcome' &&
+      (values.status === 'failed' || values.status === 'unknown');
+    const { value, result } = values;
+    const call = readCall(
+      isUnanswered ? { ...fields, values: { ...values, result: undefined } } : fields,
+      options,
+      refuse,
+    );
     if (!isTime(values.end) && values.end !== null && (values.end !== undefined || call.type === 'ok'))
       refuse('end is missing, or is no number or ISO date. Write null if no reply was ever seen.', names.end);
-    if (declared.isExport && call.type !== 'ok' && names.status === 'outcome')
-      return { index, fields, call, refuse };
+    if (isUnanswered)
+      return {
+        index,
+        fields,
+        call,
+        refuse,
+        drawn: { ...(value !== undefined && { value }), ...(result !== undefined && { result }) },
+      };
     const hasAnswer = QUERY_TYPES.has(call.f)
       ? !isNil(call.value)
       : call.isRefused || typeof values.result === 'boolean';
@@ -193,25 +210,17 @@ function parseOperations(header: Header, options: ParseOptions, document: JsonDo
   return settleAssumptions((chosen) => {
     const policy = { ...chosen, types };
     const interpreted = records.map(
-      ({ call, fields: { values, names }, refuse }, i): InterpretedOperation => {
+      ({ call, drawn, fields: { values, names }, refuse }, i): InterpretedOperation => {
         const [start, end] = [times[2 * i] ?? null, times[2 * i + 1] ?? null];
         if (start === null || (end === null && !isNil(values.end)))
           return refuse('Its times are too large or too fine to compare.', names.start);
         if (end !== null && end < start)
           refuse(`It ends at ${values.end}, before it starts at ${values.start}.`, names.end);
-        // In our own files, "failed" has one meaning, and an operation keeps the value that it was drawn with.
-        const isVerbatim =
-          declared.isExport &&
-          call.type !== 'ok' &&
-          names.status === 'outcome' &&
-          call.error === undefined &&
-          chosen.cas === undefined;
-        const { fields, ambiguity } = isVerbatim
-          ? { fields: copyFields(call, values), ambiguity: undefined }
-          : interpretReply(call.f, call.value, call, policy);
+        const { fields, ambiguity } = interpretReply(call.f, call.value, call, policy);
         const operation: HistoryOperation = {
           process: call.process,
           ...(call.key === undefined ? {} : { key: call.key }),
+          ...drawn,
           ...fields,
           start,
           end,
@@ -237,17 +246,10 @@ function parseOperations(header: Header, options: ParseOptions, document: JsonDo
         ...replies.remarks,
       ],
     );
-    return { parsed, assumptions: replies.assumptions };
+    // An export means what the page showed.
+    return { parsed, assumptions: declared.isExport ? [] : replies.assumptions };
   }, options);
 }
-
-const copyFields = ({ f, type, value }: Call, { result }: RecordFields['values']) =>
-  ({
-    type: f,
-    ...(value === undefined ? {} : { value }),
-    ...(result === undefined ? {} : { result }),
-    outcome: type === 'fail' ? 'failed' : 'unknown',
-  }) as const;
 
 /** Events, and operations without times, have neither a start nor an end. */
 function isEvent(record: Json | undefined, options: ParseOptions): boolean {

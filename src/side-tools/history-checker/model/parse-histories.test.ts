@@ -22,7 +22,7 @@ const formatHistoryJson = (...ops: string[]) => `{"name":"h",\n"ops":[\n${ops.jo
 describe('native JSON', () => {
   it('parses one history', () => {
     const result = parseHistories(
-      '{"name":"h","initial":0,"ops":[{"process":1,"type":"cas","key":"x","value":[0,1],"result":true,"start":2,"end":null}]}',
+      '{"name":"h","initial":0,"ops":[{"process":1,"type":"cas","key":"x","value":[0,1],"result":true,"start":2,"end":3}]}',
     );
     expect(result).toEqual({
       ok: true,
@@ -40,7 +40,7 @@ describe('native JSON', () => {
                 value: [0, 1],
                 result: true,
                 start: 2,
-                end: null,
+                end: 3,
                 outcome: 'ok',
               },
             ],
@@ -52,11 +52,10 @@ describe('native JSON', () => {
       ],
     });
   });
-  it('parses a list of histories and ignores extra fields', () => {
+  it('parses a list of histories and ignores fields that only describe them', () => {
     const text = '[{"ops":[]},{"name":"b","ops":[],"source":"a book","verdict":{},"dependsOnDefinition":[]}]';
     const result = parseHistories(text, { name: 'file' });
     expect(result.ok && result.histories.map(({ history }) => history.name)).toEqual(['file 1', 'b']);
-    expect(parseOperations('[]')).toEqual([]);
   });
   it('takes the object and initial value from the options, or else from the file', () => {
     const text = '{"model":"cas-register","initial":1,"ops":[]}';
@@ -73,20 +72,20 @@ describe('native JSON', () => {
   });
 
   it.each([
-    [formatHistoryJson('3'), '3:1 An operation is an object'],
-    [formatHistoryJson('{"type":"read","start":0,"end":1}'), '3:1 process is missing'],
+    [formatHistoryJson('3'), '3:1 Operation 1: Expected an object'],
+    [formatHistoryJson('{"type":"read","start":0,"end":1}'), '3:1 Operation 1: It names no process'],
     [
       formatHistoryJson(formatOpJson(',"outcom":"unknown"')),
-      '3:57 An operation has no member called outcom.',
+      '3:57 Operation 1: The field "outcom" is unknown',
     ],
-    [formatHistoryJson(formatOpJson(',"outcome":"lost"')), '3:58 outcome is one of ok, failed, unknown.'],
     [
-      formatHistoryJson('{"process":"a","type":"read","start":0}'),
-      '3:1 end is missing or is no number: null means',
+      formatHistoryJson(formatOpJson(',"outcome":"lost"')),
+      '3:58 Operation 1: "outcome" is "lost", but an outcome is',
     ],
+    [formatHistoryJson('{"process":"a","type":"read","start":0}'), '3:1 Operation 1: end is missing'],
     [
       formatHistoryJson('{"process":"a","type":"read","start":3,"end":1}'),
-      '3:46 It ends at 1, before it starts at 3.',
+      '3:46 Operation 1: It ends at 1, before it starts at 3.',
     ],
     [
       formatHistoryJson(formatOpJson('', 'reed')),
@@ -143,9 +142,7 @@ describe('object inference', () => {
     [['release'], 'mutex'],
     [['add', 'read'], 'counter'],
   ])('%j: %s', (types, object) => {
-    const value = types.includes('cas') || types.includes('txn') ? ',"value":[]' : ',"value":"1"';
-    const failedFields = `${value},"outcome":"failed"`;
-    const fields = types.includes('add') ? ',"value":1' : failedFields;
+    const fields = types.includes('add') ? ',"value":1' : ',"outcome":"failed"';
     expect(parseTypes(types, fields)).toMatchObject({ histories: [{ object }] });
   });
   it('distinguishes a set from a counter by the values read', () => {
@@ -237,7 +234,7 @@ describe('EDN', () => {
     expect(parseFirst(`; first\n${maps}`)).toMatchObject([{ start: 1, end: 2, line: 2 }]);
     expect(parseFirst(maps.replaceAll('{:', '#jepsen.history.Op{:'))).toEqual(expected);
   });
-  it('keeps failed operations as failed, and omits the value of a nil read', () => {
+  it('keeps failed operations as failed, and takes nil for an answer', () => {
     const toEdnMap = (type: string, f: string, value: string) =>
       `{:process 1 :type ${type} :f ${f} :value ${value}}`;
     const text = [
@@ -251,7 +248,7 @@ describe('EDN', () => {
     ].join('\n');
     expect(parseFirst(text)).toEqual([
       { process: '1', type: 'cas', value: [1, 2], start: 1, end: 2, outcome: 'failed', line: 1 },
-      { process: '1', type: 'read', start: 3, end: 4, outcome: 'ok', line: 3 },
+      { process: '1', type: 'read', value: null, start: 3, end: 4, outcome: 'ok', line: 3 },
       { process: '1', type: 'write', value: 1, start: 5, end: null, outcome: 'unknown', line: 5 },
     ]);
   });
@@ -293,11 +290,11 @@ describe('EDN', () => {
     ['{:a \\b}', '1:5 The checker reads no characters here'],
     ['{:a 1 :a 2}', '1:1 This map gives a name twice.'],
     ['[{:a 1}] 2', '1:10 Nothing may follow the closing ].'],
-    ['; only\n; comments\n1', '3:1 Expected a map'],
-    ['{:type :invoke}', '1:1 This map names no :process.'],
-    ['{:process 1}', '1:1 The :type of an event is'],
-    ['{:process 1 :type :invoke}', '1:1 This map names no function'],
-    ['{:process 1 :type :ok :f :read}', '1:1 Process 1 has begun no read'],
+    ['; only\n; comments\n1', '3:1 Entry 1: Expected an object'],
+    ['{:type :invoke}', '1:1 Entry 1: It names no process'],
+    ['{:process 1 :f :read}', '1:1 Entry 1: It has no type'],
+    ['{:process 1 :type :invoke}', '1:1 Entry 1: It names no operation'],
+    ['{:process 1 :type :ok :f :read}', '1:1 Operation 1 (read by 1): It has no value'],
   ])('rejects %j', (text, expected) => {
     expect(getError(text)).toContain(expected);
   });

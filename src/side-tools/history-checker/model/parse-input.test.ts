@@ -59,7 +59,7 @@ it.each([
   ['A: q.enq(1) q.peek(1)', 'q.enq(1)'],
   ['[{"process": 0, "op": "write", "start": 0}]', '"start"'],
   ['{"ops": [', '"start"'],
-  ['[{"process": 0, "f": "write", "value": 1}]', '"invoke"'],
+  ['[{"process": 0, "f": "write"}]', '"invoke"'],
   ['{:process 0, :type :done}', '{:process'],
   ['0 :invoke :write 1\n0 :ok :read 1', '0 :invoke'],
 ])('the error for %j has a valid example with %s', (text, part) => {

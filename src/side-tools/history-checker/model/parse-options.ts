@@ -9,6 +9,7 @@ import type { Json } from '#/engine/sim';
 export const keyModes = ['pairs', 'none'] as const;
 export const nilModes = ['empty', 'unknown'] as const;
 export const casModes = ['answered', 'nothing'] as const;
+export const failureModes = ['empty', 'nothing'] as const;
 export const orderModes = ['index', 'time'] as const;
 export const overlapModes = ['none', 'any'] as const;
 export const lockModes = ['strict', 'loose'] as const;
@@ -33,6 +34,8 @@ export interface ParseOptions {
    * The default depends on its error and on the format. Errors such as timeouts always mean no effect.
    */
   readonly cas?: (typeof casModes)[number];
+  /** Whether a read or a removal that failed for an unclear reason found nothing (`empty`), or never ran. */
+  readonly failures?: (typeof failureModes)[number];
   /** What orders the events if their indices, or a log's lines, disagree with their times. */
   readonly order?: (typeof orderModes)[number];
   /** Whether operations that were recorded without a start may overlap those of other processes. */

@@ -16,7 +16,7 @@ export interface Call {
   readonly key?: string | undefined;
   /** The answer of a query, and otherwise the argument. Undefined if there is none. */
   readonly value: Json | undefined;
-  /** Set if the reply was a plain "no", as in `"ok": false`. */
+  /** Set if the reply was a "no", as in `"ok": false`, or an error without Jepsen's word that it had no effect. */
   readonly isRefused?: boolean;
   /** The error, as text. */
   readonly error?: string | undefined;
@@ -99,6 +99,9 @@ function readValue(f: string, { values, names }: RecordFields, refuseField: Refu
 
   const status = typeof result === 'string' ? parseStatus(result) : undefined;
   if (QUERY_TYPES.has(f) || (f === 'txn' && Array.isArray(result))) {
+    // Beside a null value, a word such as "pending" may be what the read found.
+    if (status && value === null && !/^(?:ok|success|not.?found|empty)$/i.test(String(result)))
+      refuseField('result', 'which may be the answer or the outcome. Call it value or outcome.');
     if (status && value !== undefined && value !== result) return { value, status };
     if (isNil(value) || jsonEquals(value, result)) return { value: result };
     return refuseField('result', `but ${quote(names.value)} is ${quote(value)}. Keep only the answer.`);
@@ -158,13 +161,20 @@ export function readCall(
   if (!isNil(values.status) && !stated) refuseField('status', 'but an outcome is ok, failed or unknown.');
   if (values.flag !== undefined && typeof values.flag !== 'boolean')
     refuseField('flag', 'but must be true or false.');
-  const hasError = !isNil(values.error) && values.error !== '' && values.error !== false;
+  const errorField = (['error', 'exception'] as const).find(
+    (field) => !isNil(values[field]) && values[field] !== '' && values[field] !== false,
+  );
+  if (names.key !== 'key' && !isNil(key) && typeof key !== 'string' && typeof key !== 'number')
+    refuseField('key', 'but a key is a name or a number.');
   const keyText = typeof key === 'object' ? JSON.stringify(key) : String(key);
   const call = { process: String(process), f, key: isNil(key) ? undefined : keyText };
   if (phase === 'invoke') {
     const reply = (['result', 'flag', 'status'] as const).find((field) => !isNil(values[field]));
-    if (hasError || (reply && stated !== 'info'))
-      refuseField(reply ?? 'error', 'but an invocation has no reply yet. Move it to the completion.');
+    if (errorField || (reply && stated !== 'info'))
+      refuseField(
+        errorField ?? reply ?? 'status',
+        'but an invocation has no reply yet. Move it to the completion.',
+      );
     return { ...call, type: 'invoke', value };
   }
 
@@ -189,9 +199,14 @@ export function readCall(
   const statusError = [values.status, values.result].find(
     (word) => parseStatus(word) === 'fail' && classifyError(String(word)) !== 'other',
   );
-  const error = hasError ? JSON.stringify(values.error) : statusError?.toString();
+  const error = errorField ? JSON.stringify(values[errorField]) : statusError?.toString();
   const errorKind = error === undefined ? undefined : classifyError(error);
-  const completion = { ...call, value, error, isRefused };
+  const completion = {
+    ...call,
+    value,
+    error,
+    isRefused: isRefused || (error !== undefined && phase !== 'fail'),
+  };
   if (status === 'fail' || status === 'info') return { ...completion, type: status };
   if (status === 'ok' && error !== undefined) {
     const isAnswer =
@@ -199,7 +214,10 @@ export function readCall(
         ? errorKind === 'mismatch'
         : QUERY_TYPES.has(f) && isNil(value) && (errorKind === 'missing-key' || errorKind === 'empty');
     if (!isAnswer)
-      refuseField('error', 'but the operation is recorded as ok. Record it as failed or unknown.');
+      refuseField(
+        errorField ?? 'status',
+        'but the operation is recorded as ok. Record it as failed or unknown.',
+      );
   }
   if (status === 'error' || error !== undefined)
     return { ...completion, type: errorKind === 'timeout' ? 'info' : 'fail' };

@@ -23,6 +23,7 @@ const FIELD_NAMES = {
   status: 'outcome status',
   flag: 'ok success succeeded',
   error: 'error err',
+  exception: 'exception',
   start: 'start started begin invoke invoked invocation call called sent t0 tstart',
   end: 'end ended finish finished complete completed completion received t1 tend',
   time: 'time timestamp ts t at',
@@ -34,7 +35,7 @@ type FieldName = Exclude<keyof typeof FIELD_NAMES, 'label'> | 'f' | 'phase';
 /** They say where or how long an operation ran, or describe it, and no consistency model depends on that. */
 const HARMLESS_NAMES = new Set(
   `id opid requestid reqid traceid spanid note notes comment description node nodeid server host replica region
-  latency latencyms duration durationms exception debug final`.split(/\s+/),
+  latency latencyms duration durationms debug final`.split(/\s+/),
 );
 
 const FIELDS_BY_NAME = new Map(
@@ -56,7 +57,10 @@ const PHASES: ReadonlyMap<string, Phase> = new Map([
 ]);
 
 export interface RecordFields {
-  readonly values: Partial<Record<Exclude<FieldName, 'f' | 'phase'>, Json>> & { f?: string; phase?: Phase };
+  readonly values: Partial<Record<Exclude<FieldName, 'f' | 'phase'>, Json | undefined>> & {
+    f?: string;
+    phase?: Phase;
+  };
   /** What the record calls each field. */
   readonly names: Partial<Record<FieldName, string>>;
   /** The fields that are neither read nor harmless. */

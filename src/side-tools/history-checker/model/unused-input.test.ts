@@ -14,14 +14,22 @@ const inTurn = (...ops: readonly object[]) =>
 const ops = (...list: readonly object[]) => json(inTurn(...list));
 /** Each operation as two events. `reply` holds the fields of its completion. */
 const events = (...list: readonly (readonly [call: object, reply?: object])[]) =>
-  json(list.flatMap(([call, reply], process) => [{ process, type: 'invoke', ...call }, { process, type: 'ok', ...call, ...reply }]));
+  json(
+    list.flatMap(([call, reply], process) => [
+      { process, type: 'invoke', ...call },
+      { process, type: 'ok', ...call, ...reply },
+    ]),
+  );
 const edn = (...maps: readonly string[]) => maps.map((map) => `{:process ${map}}`).join('\n');
 const log = (...lines: readonly string[]) => ['INFO jepsen.core - Running', ...lines].join('\n');
 
 const write = { type: 'write', value: 1 };
 const writeEvents = [{ f: 'write', value: 1 }] as const;
 const ednWrite = ['0 :type :invoke :f :write :value 1', '0 :type :ok :f :write :value 1'];
-const ednRead = (reply: string, process = '1') => [`${process} :type :invoke :f :read :value nil`, `${process} :type :ok :f :read ${reply}`];
+const ednRead = (reply: string, process = '1') => [
+  `${process} :type :invoke :f :read :value nil`,
+  `${process} :type :ok :f :read ${reply}`,
+];
 const logWrite = ['0 :invoke :write 1', '0 :ok :write 1'];
 
 describe('reads a clear meaning, and finds the violation', () => {
@@ -31,22 +39,54 @@ describe('reads a clear meaning, and finds the violation', () => {
       'an answer beside a null value': ops(write, { type: 'read', value: null, output: 9 }),
       'an event’s answer in result': events(writeEvents, [{ f: 'read' }, { result: 9 }]),
       'a transaction’s answer in result': ops({ type: 'txn', result: [['r', 'x', 9]] }),
-      'times called timestamp': events([{ f: 'read', timestamp: 30 }, { value: null, timestamp: 40 }], [{ f: 'write', value: 1, timestamp: 10 }, { timestamp: 20 }]),
+      'times called timestamp': events(
+        [
+          { f: 'read', timestamp: 30 },
+          { value: null, timestamp: 40 },
+        ],
+        [{ f: 'write', value: 1, timestamp: 10 }, { timestamp: 20 }],
+      ),
       'a client named by a keyword': edn(...ednWrite, ...ednRead(':value 9', ':reader')),
-      'a client named by a keyword, in a log': log(...logWrite, ':reader :invoke :read nil', ':reader :ok :read 9'),
+      'a client named by a keyword, in a log': log(
+        ...logWrite,
+        ':reader :invoke :read nil',
+        ':reader :ok :read 9',
+      ),
       'a nemesis that reads': edn(...ednWrite, ...ednRead(':value 9', ':nemesis')),
       'nil after a write': edn(...ednWrite, ...ednRead(':value nil')),
-      'nil without its key': edn('0 :type :invoke :f :write :value [:x 1]', '0 :type :ok :f :write :value [:x 1]', '1 :type :invoke :f :read :value [:x nil]', '1 :type :ok :f :read :value nil'),
-      'keys called register': events([{ f: 'write', register: 'x', value: 1 }], [{ f: 'read', register: 'y' }, { value: 1 }]),
-      'keys that are objects': events([{ f: 'write', key: { id: 1 }, value: 1 }], [{ f: 'read', key: { id: 2 } }, { value: 1 }]),
+      'nil without its key': edn(
+        '0 :type :invoke :f :write :value [:x 1]',
+        '0 :type :ok :f :write :value [:x 1]',
+        '1 :type :invoke :f :read :value [:x nil]',
+        '1 :type :ok :f :read :value nil',
+      ),
+      'keys called register': events(
+        [{ f: 'write', register: 'x', value: 1 }],
+        [{ f: 'read', register: 'y' }, { value: 1 }],
+      ),
+      'keys that are objects': events(
+        [{ f: 'write', key: { id: 1 }, value: 1 }],
+        [{ f: 'read', key: { id: 2 } }, { value: 1 }],
+      ),
       'a cas that says no in result': events(writeEvents, [{ f: 'cas', value: [1, 2] }, { result: false }]),
       'a cas that says no in success': events(writeEvents, [{ f: 'cas', value: [1, 2] }, { success: false }]),
+      'a write that threw': ops({ ...write, exception: 'DiskFull' }, { type: 'read', value: 1 }),
       'a write that says no': ops({ ...write, ok: false }, { type: 'read', value: 1 }),
       'a write whose result is a failure': ops({ ...write, result: 'failed' }, { type: 'read', value: 1 }),
-      'a dequeue whose error is an answer': events([{ f: 'enqueue', value: 1 }], [{ f: 'dequeue' }, { type: 'fail', error: 'empty' }]),
+      'a dequeue whose error is an answer': events(
+        [{ f: 'enqueue', value: 1 }],
+        [{ f: 'dequeue' }, { type: 'fail', error: 'empty' }],
+      ),
       'a read whose status is an answer': ops(write, { type: 'read', status: 'not_found' }),
-      'an initial value under another name': json({ initial_value: 5, ops: inTurn({ type: 'read', value: null }) }),
-      'decimals that differ in a late digit': edn('0 :type :invoke :f :write :value 0.1', '0 :type :ok :f :write', ...ednRead(':value 0.10000000000000000001M')),
+      'an initial value under another name': json({
+        initial_value: 5,
+        ops: inTurn({ type: 'read', value: null }),
+      }),
+      'decimals that differ in a late digit': edn(
+        '0 :type :invoke :f :write :value 0.1',
+        '0 :type :ok :f :write',
+        ...ednRead(':value 0.10000000000000000001M'),
+      ),
     }),
   )('%s', (_, text) => expect(checkText(text).verdict).toBe('violated'));
 });
@@ -55,9 +95,15 @@ describe('refuses, and says where and why', () => {
   const read = { type: 'read', value: 1 };
   it.each<[text: string, reason: RegExp]>([
     ['[]', /nothing to check/],
-    [ops({ ...write, key: 'x' }, { ...write, value: 2 }, { ...read, key: 'x' }), /Operation 2 \(write by P2\).*Give it a key/],
+    [
+      ops({ ...write, key: 'x' }, { ...write, value: 2 }, { ...read, key: 'x' }),
+      /Operation 2 \(write by P2\).*Give it a key/,
+    ],
     [json({ inital: 5, ops: inTurn({ type: 'read', value: null }) }), /"inital" is unknown/],
-    [json({ initial: { X: 5 }, ops: inTurn({ type: 'read', key: 'x', value: null }) }), /key "X", which no operation uses/],
+    [
+      json({ initial: { X: 5 }, ops: inTurn({ type: 'read', key: 'x', value: null }) }),
+      /key "X", which no operation uses/,
+    ],
     [json({ ops: inTurn(write), events: [] }), /"ops" and "events"/],
     [json({ model: 'queue', events: JSON.parse(events(writeEvents)) }), /queue has no operation "write"/],
     [ops(write, { type: 'read' }), /Operation 2 \(read by P2\): It has no value/],
@@ -74,7 +120,13 @@ describe('refuses, and says where and why', () => {
     [ops(write, { type: 'read', value: 9, end: null }), /an answer, but no end/],
     [ops(write, { type: 'read', value: 9, outcome: 'unknown' }), /has the answer 9/],
     [events(writeEvents, [{ f: 'read' }, { type: 'fail', value: 9 }]), /has the answer 9/],
-    [events([{ f: 'write', value: 1 }, { type: 'info', value: 2 }]), /ends with 2, and began with 1/],
+    [
+      events([
+        { f: 'write', value: 1 },
+        { type: 'info', value: 2 },
+      ]),
+      /ends with 2, and began with 1/,
+    ],
     [events([{ f: 'write', value: 1 }, { ok: false }]), /"ok" is false, but another field/],
     [events([{ f: 'write', value: 1 }, { status: 'failed' }]), /"status" is "failed", but another field/],
     [events([{ f: 'write', value: 1 }, { error: 'disk full' }]), /"error" is "disk full", but/],
@@ -91,13 +143,18 @@ describe('refuses, and says where and why', () => {
     ...['1 :okay :read 9', '1 ok read 9', 'reader :ok :read 9', '1 :read 9', '1 :ok'].map(
       (line): [string, RegExp] => [log(...logWrite, '1 :invoke :read nil', line), /looks like an event/],
     ),
+    [events([{ f: 'write', value: 1, index: 0 }]), /Entry 2: An earlier event has the same "index"/],
+    [ops(write, { type: 'read', value: null, result: 'pending' }), /the answer or the outcome/],
     ['A: W(x)1 R(X)nil', /Are x and X the same/],
   ])('%s', (text, reason) => {
     expect(checkText(text)).toMatchObject({ verdict: 'rejected', text: expect.stringMatching(reason) });
   });
 
   it('and offers to ignore an unknown field', () => {
-    const text = json({ cluster: 'eu', ops: inTurn({ ...write, attempt: 1 }, { type: 'read', value: 9, shard: 2 }) });
+    const text = json({
+      cluster: 'eu',
+      ops: inTurn({ ...write, attempt: 1 }, { type: 'read', value: 9, shard: 2 }),
+    });
     expect(parseInput(text)).toMatchObject({ choices: [{ options: { ignore: ['cluster'] } }] });
     const ignore = ['cluster', 'attempt', 'shard'];
     expect(parseInput(text, { ignore: ['cluster'] })).toMatchObject({ choices: [{ options: { ignore } }] });
@@ -106,28 +163,57 @@ describe('refuses, and says where and why', () => {
 });
 
 describe('asks if a default would hide a violation', () => {
-  const atSecond = (second: number, line: string) => `2026-01-02 10:00:0${second},000 INFO jepsen.util: ${line}`;
+  const atSecond = (second: number, line: string) =>
+    `2026-01-02 10:00:0${second},000 INFO jepsen.util: ${line}`;
   it.each(
     Object.entries({
-      'a cas that failed without a reason': events(writeEvents, [{ f: 'cas', value: [1, 2] }, { type: 'fail' }]),
-      'a dequeue that failed without a reason': ops({ type: 'enqueue', value: 1 }, { type: 'dequeue', ok: false }),
+      'a cas that failed without a reason': events(writeEvents, [
+        { f: 'cas', value: [1, 2] },
+        { type: 'fail' },
+      ]),
+      'a dequeue that failed without a reason': ops(
+        { type: 'enqueue', value: 1 },
+        { type: 'dequeue', ok: false },
+      ),
+      'a read with an error of its own': ops(write, { type: 'read', error: 'KeyError' }),
       'a read that says no': ops(write, { type: 'read', ok: false }),
-      'operations without times': json([{ process: 'A', ...write }, { process: 'B', type: 'read', value: null }]),
-      'times that disagree with the indices': events([{ f: 'read', index: 0, time: 30 }, { value: null, index: 1, time: 40 }], [{ f: 'write', value: 1, index: 2, time: 10 }, { index: 3, time: 20 }]),
-      'a log whose times disagree with its lines': [atSecond(3, '1 :invoke :read nil'), atSecond(4, '1 :ok :read nil'), atSecond(1, '0 :invoke :write 1'), atSecond(2, '0 :ok :write 1')].join('\n'),
+      'operations without times': json([
+        { process: 'A', ...write },
+        { process: 'B', type: 'read', value: null },
+      ]),
+      'times that disagree with the indices': events(
+        [
+          { f: 'read', index: 0, time: 30 },
+          { value: null, index: 1, time: 40 },
+        ],
+        [
+          { f: 'write', value: 1, index: 2, time: 10 },
+          { index: 3, time: 20 },
+        ],
+      ),
+      'a log whose times disagree with its lines': [
+        atSecond(3, '1 :invoke :read nil'),
+        atSecond(4, '1 :ok :read nil'),
+        atSecond(1, '0 :invoke :write 1'),
+        atSecond(2, '0 :ok :write 1'),
+      ].join('\n'),
       'a release by another process': ops({ type: 'acquire' }, { type: 'release' }),
       'a free lock that is refused': ops({ type: 'acquire', result: false }),
     }),
   )('%s', (_, text) => {
     const failure = parseInput(text);
     assert(!failure.ok);
-    const [stricter, assumed] = (failure.choices ?? []).map(({ options }) => checkText(text, options).verdict);
+    const [stricter, assumed] = (failure.choices ?? []).map(
+      ({ options }) => checkText(text, options).verdict,
+    );
     expect(stricter).toBe('violated');
     expect(assumed).toMatch(/^(?:ok|unknown)$/);
   });
 
   it('but not if both readings agree', () => {
-    expect(checkText(events(writeEvents, [{ f: 'cas', value: [7, 2] }, { type: 'fail' }])).verdict).toBe('ok');
+    expect(checkText(events(writeEvents, [{ f: 'cas', value: [7, 2] }, { type: 'fail' }])).verdict).toBe(
+      'ok',
+    );
     expect(checkText(ops({ type: 'acquire' }, { type: 'acquire', result: false })).verdict).toBe('ok');
   });
 });
@@ -142,7 +228,20 @@ it('opens a Jepsen history with a nemesis and fields of its own', () => {
     '2 :index 5 :time 60 :type :invoke :f :write :value 2',
     '2 :index 6 :time 70 :type :info :f :write :value 2 :error :timeout :exception {:via []}',
   );
-  expect(checkText(text)).toMatchObject({ verdict: 'ok', text: expect.stringContaining('doesn’t use "revision"') });
+  expect(checkText(text)).toMatchObject({
+    verdict: 'ok',
+    text: expect.stringContaining('doesn’t use "revision"'),
+  });
+});
+
+it('opens an export whose failed operations keep what they were drawn with', () => {
+  const operations = inTurn(
+    { ...write, outcome: 'ok' },
+    { type: 'cas', value: [1, 2], result: true, outcome: 'failed' },
+    { type: 'read', value: 9, outcome: 'unknown' },
+  ) as HistoryOperation[];
+  const history = { name: 'drawing', initial: null, operations };
+  expect(parseInput(serializeHistory(history, 'cas-register'))).toMatchObject({ histories: [{ history }] });
 });
 
 describe('a drawing', () => {
@@ -159,33 +258,114 @@ describe('a drawing', () => {
       'one key missing': draw({ ...write, key: 'x' }, write),
     }),
   )('with %s is ok in no model', (_, history) => {
-    for (const model of modelNames) expect(checkRecordedHistory(history, 'register', model).verdict).not.toBe('ok');
+    for (const model of modelNames)
+      expect(checkRecordedHistory(history, 'register', model).verdict).not.toBe('ok');
     expect(checkText(serializeHistory(history, 'register')).verdict).toMatch(/^(?:unknown|violated)$/);
   });
 });
 
 /** Each is written twice: `bad` is the answer of a broken system, and `good` that of a correct one. */
 const OWN_FORMATS: readonly (readonly [bad: string, good: string, text: string])[] = [
-  ['1', '2', '[{"client":"a","op":"put","key":"k","value":1,"start":0,"end":1},{"client":"a","op":"put","key":"k","value":2,"start":2,"end":3},{"client":"b","op":"get","key":"k","result":$,"start":4,"end":5}]'],
-  ['null', '"x"', '{"description":"lost write","operations":[{"id":1,"clientId":1,"operation":"SET","key":"k","value":"x","startTime":0,"endTime":5,"status":"OK"},{"id":2,"clientId":2,"operation":"GET","key":"k","returned":$,"startTime":6,"endTime":9,"status":"OK"}]}'],
-  ['2', '1', '[{"thread":1,"method":"enqueue","arg":1,"call":0,"return":1},{"thread":1,"method":"enqueue","arg":2,"call":2,"return":3},{"thread":2,"method":"dequeue","ret":$,"call":4,"end":5}]'],
-  ['true', 'false', '{"initial":0,"history":[{"client":1,"op":"cas","expected":0,"new":1,"success":true,"start":0,"end":1},{"client":2,"op":"cas","expected":0,"new":2,"success":$,"start":2,"end":3}]}'],
-  ['true', 'false', '[{"client":"a","action":"lock","resource":"db","ok":true,"begin":0,"finish":1},{"client":"b","action":"lock","resource":"db","ok":$,"begin":2,"finish":3}]'],
-  ['1', '2', '[{"worker":1,"op":"increment","t0":0,"t1":2},{"worker":2,"op":"increment","t0":1,"t1":3},{"worker":1,"op":"get","value":$,"t0":4,"t1":5}]'],
-  ['0', '5', '{"ts":1,"client":"a","event":"call","op":"write","value":5}\n{"ts":2,"client":"a","event":"return","op":"write"}\n{"ts":3,"client":"b","event":"call","op":"read"}\n{"ts":4,"client":"b","event":"return","op":"read","result":$}'],
-  ['"v"', 'null', '[{"process":1,"type":"put","key":"k","value":"v","start":0,"end":1},{"process":1,"type":"delete","key":"k","start":2,"end":3},{"process":2,"type":"get","key":"k","value":$,"start":4,"end":5}]'],
-  ['"old"', '"new"', '{"initial_state":{"k":"old"},"ops":[{"session":"s1","node":"n1","op":"write","key":"k","val":"new","started_at":"2026-01-02T10:00:00Z","finished_at":"2026-01-02T10:00:01Z"},{"session":"s2","node":"n2","op":"read","key":"k","val":$,"started_at":"2026-01-02T10:00:02Z","finished_at":"2026-01-02T10:00:03Z"}]}'],
-  ['1', '2', '[{"pid":1,"kind":"push","input":1,"output":null,"invoke":0,"response":1},{"pid":1,"kind":"push","input":2,"output":null,"invoke":2,"response":3},{"pid":2,"kind":"pop","input":null,"output":$,"invoke":4,"response":5}]'],
-  ['"rejected"', '"timeout"', '[{"client":1,"op":"write","value":7,"status":$,"start_ms":0,"end_ms":9},{"client":2,"op":"read","value":7,"status":"ok","start_ms":10,"end_ms":12}]'],
-  ['"disk full"', '"timed out"', '[{"client":1,"op":"write","value":7,"error":$,"start":0,"end":9},{"client":2,"op":"read","value":7,"error":null,"start":10,"end":12}]'],
-  ['[1]', '[2,1]', '[{"actor":"a","op":"add","value":1,"start":0,"end":1},{"actor":"b","op":"add","value":2,"start":0,"end":1},{"actor":"a","op":"read","result":$,"start":2,"end":3}]'],
-  ['false', 'true', '[{"client":1,"op":"write","value":1,"result":"ok","start":0,"end":1},{"client":2,"op":"compare_and_swap","value":{"from":1,"to":2},"swapped":$,"start":2,"end":3}]'],
-  ['1', '2', '[{"client":"a","op":"write","value":1},{"client":"a","op":"write","value":2},{"client":"a","op":"read","value":$}]'],
-  ['"a"', 'null', '[{"client":1,"op":"enq","queue":"q","value":"a","start":0,"end":1},{"client":2,"op":"deq","queue":"q","got":"a","start":2,"end":4},{"client":3,"op":"deq","queue":"q","got":$,"start":3,"end":5}]'],
-  ['"k"', '"other"', '[{"client":1,"op":"put","key":"k","value":1,"status":200,"sent":0,"received":1},{"client":2,"op":"get","key":$,"status":404,"sent":2,"received":3}]'],
-  ['0', '1', '{"type":"register","init":0,"events":[{"time":1,"process":"A","phase":"start","op":"W","value":1},{"time":2,"process":"A","phase":"end","ok":true},{"time":3,"process":"B","phase":"start","op":"R"},{"time":4,"process":"B","phase":"end","ok":true,"value":$}]}'],
-  ['null', '1', '[{"client":1,"op":"transaction","value":[["w","x",1],["w","y",1]],"start":0,"end":9},{"client":2,"op":"transaction","value":[["r","x",1],["r","y",$]],"start":1,"end":8}]'],
-  ['"b"', '"ab"', '[{"Client":1,"Op":"Put","Key":"k","Value":"a","Start":0,"End":1},{"Client":2,"Op":"Append","Key":"k","Value":"b","Start":2,"End":3},{"Client":1,"Op":"Get","Key":"k","Output":$,"Start":4,"End":5}]'],
+  [
+    '1',
+    '2',
+    '[{"client":"a","op":"put","key":"k","value":1,"start":0,"end":1},{"client":"a","op":"put","key":"k","value":2,"start":2,"end":3},{"client":"b","op":"get","key":"k","result":$,"start":4,"end":5}]',
+  ],
+  [
+    'null',
+    '"x"',
+    '{"description":"lost write","operations":[{"id":1,"clientId":1,"operation":"SET","key":"k","value":"x","startTime":0,"endTime":5,"status":"OK"},{"id":2,"clientId":2,"operation":"GET","key":"k","returned":$,"startTime":6,"endTime":9,"status":"OK"}]}',
+  ],
+  [
+    '2',
+    '1',
+    '[{"thread":1,"method":"enqueue","arg":1,"call":0,"return":1},{"thread":1,"method":"enqueue","arg":2,"call":2,"return":3},{"thread":2,"method":"dequeue","ret":$,"call":4,"end":5}]',
+  ],
+  [
+    'true',
+    'false',
+    '{"initial":0,"history":[{"client":1,"op":"cas","expected":0,"new":1,"success":true,"start":0,"end":1},{"client":2,"op":"cas","expected":0,"new":2,"success":$,"start":2,"end":3}]}',
+  ],
+  [
+    'true',
+    'false',
+    '[{"client":"a","action":"lock","resource":"db","ok":true,"begin":0,"finish":1},{"client":"b","action":"lock","resource":"db","ok":$,"begin":2,"finish":3}]',
+  ],
+  [
+    '1',
+    '2',
+    '[{"worker":1,"op":"increment","t0":0,"t1":2},{"worker":2,"op":"increment","t0":1,"t1":3},{"worker":1,"op":"get","value":$,"t0":4,"t1":5}]',
+  ],
+  [
+    '0',
+    '5',
+    '{"ts":1,"client":"a","event":"call","op":"write","value":5}\n{"ts":2,"client":"a","event":"return","op":"write"}\n{"ts":3,"client":"b","event":"call","op":"read"}\n{"ts":4,"client":"b","event":"return","op":"read","result":$}',
+  ],
+  [
+    '"v"',
+    'null',
+    '[{"process":1,"type":"put","key":"k","value":"v","start":0,"end":1},{"process":1,"type":"delete","key":"k","start":2,"end":3},{"process":2,"type":"get","key":"k","value":$,"start":4,"end":5}]',
+  ],
+  [
+    '"old"',
+    '"new"',
+    '{"initial_state":{"k":"old"},"ops":[{"session":"s1","node":"n1","op":"write","key":"k","val":"new","started_at":"2026-01-02T10:00:00Z","finished_at":"2026-01-02T10:00:01Z"},{"session":"s2","node":"n2","op":"read","key":"k","val":$,"started_at":"2026-01-02T10:00:02Z","finished_at":"2026-01-02T10:00:03Z"}]}',
+  ],
+  [
+    '1',
+    '2',
+    '[{"pid":1,"kind":"push","input":1,"output":null,"invoke":0,"response":1},{"pid":1,"kind":"push","input":2,"output":null,"invoke":2,"response":3},{"pid":2,"kind":"pop","input":null,"output":$,"invoke":4,"response":5}]',
+  ],
+  [
+    '"rejected"',
+    '"timeout"',
+    '[{"client":1,"op":"write","value":7,"status":$,"start_ms":0,"end_ms":9},{"client":2,"op":"read","value":7,"status":"ok","start_ms":10,"end_ms":12}]',
+  ],
+  [
+    '"disk full"',
+    '"timed out"',
+    '[{"client":1,"op":"write","value":7,"error":$,"start":0,"end":9},{"client":2,"op":"read","value":7,"error":null,"start":10,"end":12}]',
+  ],
+  [
+    '[1]',
+    '[2,1]',
+    '[{"actor":"a","op":"add","value":1,"start":0,"end":1},{"actor":"b","op":"add","value":2,"start":0,"end":1},{"actor":"a","op":"read","result":$,"start":2,"end":3}]',
+  ],
+  [
+    'false',
+    'true',
+    '[{"client":1,"op":"write","value":1,"result":"ok","start":0,"end":1},{"client":2,"op":"compare_and_swap","value":{"from":1,"to":2},"swapped":$,"start":2,"end":3}]',
+  ],
+  [
+    '1',
+    '2',
+    '[{"client":"a","op":"write","value":1},{"client":"a","op":"write","value":2},{"client":"a","op":"read","value":$}]',
+  ],
+  [
+    '"a"',
+    'null',
+    '[{"client":1,"op":"enq","queue":"q","value":"a","start":0,"end":1},{"client":2,"op":"deq","queue":"q","got":"a","start":2,"end":4},{"client":3,"op":"deq","queue":"q","got":$,"start":3,"end":5}]',
+  ],
+  [
+    '"k"',
+    '"other"',
+    '[{"client":1,"op":"put","key":"k","value":1,"status":200,"sent":0,"received":1},{"client":2,"op":"get","key":$,"status":404,"sent":2,"received":3}]',
+  ],
+  [
+    '0',
+    '1',
+    '{"type":"register","init":0,"events":[{"time":1,"process":"A","phase":"start","op":"W","value":1},{"time":2,"process":"A","phase":"end","ok":true},{"time":3,"process":"B","phase":"start","op":"R"},{"time":4,"process":"B","phase":"end","ok":true,"value":$}]}',
+  ],
+  [
+    'null',
+    '1',
+    '[{"client":1,"op":"transaction","value":[["w","x",1],["w","y",1]],"start":0,"end":9},{"client":2,"op":"transaction","value":[["r","x",1],["r","y",$]],"start":1,"end":8}]',
+  ],
+  [
+    '"b"',
+    '"ab"',
+    '[{"Client":1,"Op":"Put","Key":"k","Value":"a","Start":0,"End":1},{"Client":2,"Op":"Append","Key":"k","Value":"b","Start":2,"End":3},{"Client":1,"Op":"Get","Key":"k","Output":$,"Start":4,"End":5}]',
+  ],
 ];
 
 it.each(OWN_FORMATS)('tells %s from %s in a user’s own JSON (%#)', (bad, good, text) => {
