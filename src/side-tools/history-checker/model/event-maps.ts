@@ -145,7 +145,7 @@ export function parseEventMaps(
       refuse('It has no type. The type of an event is invoke, ok, fail or info.');
     if (format === 'json') validateLockValue(call, fields, options, refuse);
     lastFunctions.set(fields.values.process, call.f);
-    events[i] = { ...call, time: position, line: source.line, offset: source.offset };
+    events[i] = Object.assign(call, { time: position, line: source.line, offset: source.offset });
   }
   const text = `The check doesn’t use ${formatList(unknownNames.map(quote))}.`;
   return { events, times, indices, remarks: unknownNames.length > 0 ? [{ text }] : [] };

@@ -167,7 +167,16 @@ export function readCall(
   if (names.key !== 'key' && !isNil(key) && typeof key !== 'string' && typeof key !== 'number')
     refuseField('key', 'but a key is a name or a number.');
   const keyText = typeof key === 'object' ? JSON.stringify(key) : String(key);
-  const call = { process: String(process), f, key: isNil(key) ? undefined : keyText };
+  // One literal for every call, because spreads are slow on large files.
+  const createCall = (type: Call['type'], error?: string, isRefused = false): Call => ({
+    process: String(process),
+    type,
+    f,
+    key: isNil(key) ? undefined : keyText,
+    value,
+    error,
+    isRefused,
+  });
   if (phase === 'invoke') {
     const reply = (['result', 'flag', 'status'] as const).find((field) => !isNil(values[field]));
     if (errorField || (reply && stated !== 'info'))
@@ -175,7 +184,7 @@ export function readCall(
         errorField ?? reply ?? 'status',
         'but an invocation has no reply yet. Move it to the completion.',
       );
-    return { ...call, type: 'invoke', value };
+    return createCall('invoke');
   }
 
   // These answer yes or no, so their "no" may come with a call that went well.
@@ -183,6 +192,8 @@ export function readCall(
   let flag = read.flag ?? (values.flag as boolean | undefined);
   if (isQuestion && typeof value === 'boolean' && flag !== !value) [flag, value] = [value, undefined];
   if (read.flag && values.flag === false) refuseField('flag', `but ${quote(names.result)} is true.`);
+  if (flag === undefined && !stated && !read.status && !errorField)
+    return createCall(phase === 'return' ? 'ok' : phase);
   const statuses = [phase === 'return' ? undefined : phase, stated, read.status, flag ? 'ok' : undefined];
   const [status, ...otherStatuses] = new Set(statuses.filter((each) => each !== undefined));
   const isRefused = flag === false;
@@ -201,13 +212,9 @@ export function readCall(
   );
   const error = errorField ? JSON.stringify(values[errorField]) : statusError?.toString();
   const errorKind = error === undefined ? undefined : classifyError(error);
-  const completion = {
-    ...call,
-    value,
-    error,
-    isRefused: isRefused || (error !== undefined && phase !== 'fail'),
-  };
-  if (status === 'fail' || status === 'info') return { ...completion, type: status };
+  const complete = (type: Call['type']) =>
+    createCall(type, error, isRefused || (error !== undefined && phase !== 'fail'));
+  if (status === 'fail' || status === 'info') return complete(status);
   if (status === 'ok' && error !== undefined) {
     const isAnswer =
       f === 'cas'
@@ -219,9 +226,8 @@ export function readCall(
         'but the operation is recorded as ok. Record it as failed or unknown.',
       );
   }
-  if (status === 'error' || error !== undefined)
-    return { ...completion, type: errorKind === 'timeout' ? 'info' : 'fail' };
-  return { ...completion, type: isRefused && f !== 'cas' ? 'fail' : 'ok' };
+  if (status === 'error' || error !== undefined) return complete(errorKind === 'timeout' ? 'info' : 'fail');
+  return complete(isRefused && f !== 'cas' ? 'fail' : 'ok');
 }
 
 /** Refuses a lock's value in JSON. It may be the lock's name or a fencing token, and the checker would use neither. */

@@ -97,7 +97,7 @@ describe('HistoryLab', () => {
 
   it('opens a dropped UTF-16 file, and shows its warning beside the verdict', async () => {
     renderLab();
-    const text = '{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :read :value nil}';
+    const text = '{:process 0 :type :invoke :f :read}\n{:process 0 :type :fail :f :read :error :not-found}';
     const file = new File([new Uint8Array(Buffer.from(`\ufeff${text}`, 'utf16le'))], 'history.edn');
     await act(async () => {
       dispatchEvent(Object.assign(new Event('drop'), { dataTransfer: { files: [file] } }));
@@ -108,7 +108,7 @@ describe('HistoryLab', () => {
         await act(() => vi.advanceTimersByTimeAsync(1_000));
         return page.querySelector('[data-part=reason] [data-verdict=ok] + p')?.textContent ?? '';
       })
-      .toContain('1 read came back with nil');
+      .toContain('1 operation failed because the key did not exist');
   });
 
   it('saves edits, and warns if storage is full', () => {
