@@ -219,7 +219,7 @@ export default definePuzzles(
       },
     ],
     explanation:
-      '“Yes.” says what Bob had seen. So Cem’s phone knows that a message is missing, and waits exactly as long as it must.',
+      '“Yes.” says what Bob had seen. So Cem’s phone knows that a message is missing, and waits exactly as long as it must. That is causal consistency.',
   },
   {
     kind: 'break',

@@ -268,7 +268,7 @@ export default definePuzzles(
       },
     ],
     explanation:
-      'Two clocks that are each 20 ms wrong can be 40 ms apart. After a wait of 40 ms, even the slowest clock has reached A’s timestamp, so any later write wins. But every save is 40 ms slower. If T were close, asking T would be faster.',
+      'Two clocks that are each 20 ms wrong can be 40 ms apart. After a commit wait of 40 ms, even the slowest clock has reached A’s timestamp, so any later write wins. But every save is 40 ms slower. If T were close, asking T would be faster.',
   },
   {
     kind: 'live',

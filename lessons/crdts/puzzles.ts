@@ -190,7 +190,7 @@ export default definePuzzles(
       },
     ],
     explanation:
-      'A deletion blocks only the tags that it has seen. The old cheese can’t return, and a new cheese has a new tag.',
+      'A deletion leaves a tombstone, which blocks only the tags that it has seen. The old cheese can’t return, and a new cheese has a new tag.',
   },
   {
     kind: 'break',

@@ -207,7 +207,7 @@ export default definePuzzles(
       { when: [not(isBroken)], text: 'Consistent', status: 'ok' },
     ],
     explanation:
-      'The sender’s time keeps an effect after its cause, and the server’s own clock keeps it near the real time. The later of the two does both.',
+      'The sender’s time keeps an effect after its cause, and the server’s own clock keeps it near the real time. A hybrid logical clock takes the later of the two, which does both.',
   },
   {
     kind: 'break',

@@ -182,7 +182,7 @@ export default definePuzzles(
       { when: [isInOrder], text: 'In order', status: 'ok' },
     ],
     explanation:
-      'A new line comes after two others: the line that caused it, and its server’s last line. The larger number plus 1 is above both, and needs no wall clock.',
+      'A new line comes after two others: the line that caused it, and its server’s last line. The larger number plus 1 is above both. This logical clock, a Lamport clock, needs no wall clock.',
   },
   {
     kind: 'break',

@@ -159,7 +159,7 @@ export default definePuzzles(
       },
     ],
     explanation:
-      'Only Lisbon’s order counts, so there is one winner. It isn’t fair: Ann loses even when she presses first.',
+      'Lisbon is the sequencer: only its order counts, so there is one winner. It isn’t fair: Ann loses even when she presses first.',
   },
   {
     kind: 'live',

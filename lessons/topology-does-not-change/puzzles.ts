@@ -142,7 +142,7 @@ export default definePuzzles(
       { when: [not(isMisdirected)], text: '5 pizzas, with {lookups} lookups', status: 'ok' },
     ],
     explanation:
-      'An old address does no harm as long as it still works. A longer TTL saves lookups, but the old place must then stay open for longer.',
+      'An old address does no harm as long as it still works, and keeping it working is called draining. A longer TTL saves lookups, but the old place must then stay open for longer.',
   },
   {
     kind: 'break',

@@ -191,7 +191,7 @@ export default definePuzzles(
       { when: [run.counts('plans', 3)], text: 'All stay', status: 'ok' },
     ],
     explanation:
-      'Pizza is A1, Ann’s first change. Sushi’s version includes A1 only if Bob had seen it. However often he changes his own plan, he raises only his own counter, B.',
+      'Pizza is A1, Ann’s first change. Sushi’s version vector includes A1 only if Bob had seen it. However often he changes his own plan, he raises only his own counter, B.',
   },
   {
     kind: 'break',
