@@ -184,7 +184,7 @@ export const threeStates = picture.timeline({
     },
   ],
   steps: [
-    { at: ended(2), title: 'Two calls time out.', text: 'That is the limit here, so the breaker opens.' },
+    { at: ended(2), title: 'Two calls time out.', text: 'That is the threshold here, so the breaker opens.' },
     { at: ended(3), title: 'The breaker is open.', text: 'The next call fails without leaving the shop.' },
     { at: ended(4), title: 'The first probe times out.', text: 'The breaker opens for another second.' },
   ],
@@ -231,7 +231,7 @@ export const flaky = picture.curve({
       : 'Every call is sent.',
   ],
   caption:
-    'This breaker pauses for 1 s. With 30 % lost, a limit of 5 failures stops good calls, and a limit of 9 doesn’t. One retry then saves most of the lost calls.',
+    'This breaker pauses for 1 s. With 30 % lost, a threshold of 5 failures stops good calls, and a threshold of 9 doesn’t. One retry then saves most of the lost calls.',
   checks: [
     { at: { x: 30, opensAt: 'most' }, expect: numbers({ share: { atLeast: 65 }, 'failed at once': 0 }) },
     { at: { x: 30, opensAt: 'retry' }, expect: numbers({ share: { atLeast: 86 } }) },
