@@ -13,6 +13,16 @@ const OPTIONAL_TERMS: Readonly<Record<string, readonly string[]>> = {
   linearizability: ['locality', 'strict serializability'],
   eventual: ['anti-entropy'],
   spectrum: ['causal+'],
+  'partial-failure': ['system model', 'partial synchrony', 'gray failure'],
+  byzantine: ['Sybil attack'],
+  caches: ['cold cache'],
+  isolation: ['dirty read', 'read skew', 'MVCC', 'two-phase locking'],
+  'two-phase-commit': ['heuristic decision'],
+  sagas: ['choreography'],
+  outbox: ['change data capture'],
+  'logs-and-consumers': ['poison message', 'dead-letter queue'],
+  raft: ['CheckQuorum', 'bully algorithm', 'ring election'],
+  paxos: ['FLP result', 'agreement', 'validity', 'termination'],
 };
 
 /** The names of ideas that a lesson teaches, but that another lesson defines, or none. */
@@ -40,10 +50,33 @@ const OTHER_TERMS: Readonly<Record<string, readonly string[]>> = {
   'vector-clocks': ['logical clock', 'partial order', 'conflict resolution'],
   'hybrid-clocks': ['logical clock', 'physical clock', 'clock skew'],
   'central-time': ['logical clock', 'real-time order', 'single point of failure'],
+  timeouts: ['utilisation', 'throughput', 'cancellation', 'FIFO'],
+  retries: ['idempotent', 'seed', 'capped'],
+  'idempotency-keys': ['race condition', 'check-then-act', 'deduplication', 'rollback', 'unique constraint', 'exactly once'],
+  'partial-failure': ['false positive', 'synchronous', 'asynchronous', 'standby', 'failover'],
+  'split-brain': ['quorum', 'follower', 'epoch', 'STONITH', 'compare-and-set'],
+  byzantine: ['Byzantine agreement', 'validity', 'digital signature', 'synchronous', 'checksum', 'end-to-end'],
+  cascading: ['goodput', 'load shedding', 'token bucket', 'backoff', 'jitter', 'transient error'],
+  'circuit-breaker': ['sliding window', 'fallback', 'thread exhaustion'],
+  bulkheads: ['semaphore', 'connection pool', 'fault isolation', 'graceful degradation'],
+  caches: ['race condition', 'thundering herd', 'single flight', 'TTL'],
+  sharding: ['horizontal partitioning', 'skew', 'hot spot', 'hash sharding', 'range sharding', 'cardinality'],
+  isolation: ['ACID', 'atomicity', 'read-modify-write', 'lost update', 'optimistic locking'],
+  'two-phase-commit': ['prepare phase', 'commit phase', 'write-ahead log', 'commit point', 'blocking', 'single point of failure', 'cooperative termination'],
+  sagas: ['local transaction', 'pivot', 'tombstone', 'idempotent', 'commutative', 'backward recovery', 'forward recovery'],
+  outbox: ['producer', 'consumer', 'at-least-once', 'inbox', 'deduplication', 'atomic'],
+  'logs-and-consumers': ['producer', 'topic', 'at most once', 'at least once', 'idempotent consumer', 'compare-and-set'],
+  'job-queues': ['redelivery', 'at-least-once', 'acknowledgement', 'idempotent', 'dual write'],
+  raft: ['quorum', 'leader election', 'RequestVote', 'split brain'],
+  'raft-log': ['quorum', 'AppendEntries', 'commit index', 'consistency check', 'stale read', 'linearizable'],
+  paxos: ['consensus', 'quorum', 'duelling proposers', 'safety', 'liveness'],
+  'optimistic-ui': ['pending', 'rollback', 'tombstone'],
+  correct: ['specification', 'counterexample', 'silent failure'],
+  'starting-small': ['resilience pattern', 'idempotent', 'retry budget', 'reconciliation', 'postmortem'],
 };
 
 /** Glossary terms and synonyms that quizzes use in their everyday sense. */
-const EVERYDAY_WORDS = ['agreement', 'breaker', 'cache', 'promise', 'request ID'];
+const EVERYDAY_WORDS = ['agreement', 'breaker', 'cache', 'DNS', 'promise', 'request ID'];
 
 /** Textbook notation, which a reader can't guess. */
 const NOTATIONS = [/\b[RW]\([a-z]\)\d/, /\bp\d\d\b/, /\bR \+ W\b/, /\bW > N\/2/, /\b[ABC]\d [ABC]\d\b/];
