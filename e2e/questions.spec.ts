@@ -1,7 +1,7 @@
 // Finishes every lesson's questions on a phone, missing each first. `play.spec.ts` wins the puzzles.
 
 import type { Locator } from '@playwright/test';
-import type { Question } from '../src/course/schema/quiz';
+import type { Question, QuestionOf } from '../src/course/schema/quiz';
 import { sample } from '../src/engine/sim/testing/sample.fixture';
 import { button, getByPart, openLesson } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
@@ -23,11 +23,11 @@ const measureOffset = (option: Locator) =>
 const measureStage = async (panel: Locator) =>
   getByPart(panel, 'stage-area').evaluateAll((stages) => stages.map(({ clientHeight }) => clientHeight));
 
-async function missBreakingPoint(page: Page, question: Question): Promise<void> {
+async function missBreakingPoint(page: Page, question: QuestionOf<'breaking-point'>): Promise<void> {
   const panel = quizPanel(page);
   const heights = await measureStage(panel);
   await expect(getByPart(panel, 'commit')).toBeInViewport({ ratio: 0.99 });
-  await panel.getByRole('slider').fill(findAttempts(question, 1)[0]?.response ?? '');
+  await panel.getByRole('slider').fill(String(question.stops.at(-1)?.value));
   await getByPart(panel, 'commit').click();
   await expect(panel).toHaveAttribute('data-tone', 'failure');
   await expect(getByPart(panel, 'feedback')).toBeInViewport({ ratio: 0.99 });

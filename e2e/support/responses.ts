@@ -14,9 +14,7 @@ export function findAttempts(question: Question, missCount: 0 | 1) {
     const misses = attempts.filter(({ isCorrect }) => !isCorrect).length;
     if (!prompt && misses === missCount) return attempts;
     if (!prompt || misses > missCount || attempts.length < responses.length) continue;
-    // A slider can't be left at its start.
-    const options = prompt.options.slice(question.kind === 'breaking-point' ? 1 : 0);
-    const next = options.map(({ id }) => [...responses, id]);
+    const next = prompt.options.map(({ id }) => [...responses, id]);
     const isRight = (list: string[]) => Number(getQuestionState(question, list).attempts.at(-1)?.isCorrect);
     queue.push(...next.toSorted((a, b) => isRight(a) - isRight(b)));
   }

@@ -98,7 +98,8 @@ export const quiz = [
     to: 160,
     step: 5,
     key: 175,
-    tolerance: 5,
+    mistakes: { 'never lets the video fall behind': 200, 'sends only the last picture': 20 },
+    formerlyRight: [170, 180],
     safe: {
       text: 'Sam saves the pizza',
       checks: [run.counts('burnt', 0)],

@@ -128,7 +128,7 @@ export const quiz = [
     to: 12,
     step: 1,
     key: 11,
-    tolerance: 0,
+    mistakes: { 'gives each pool half': 7, 'rounds the orders’ workers down': 12 },
     safe: {
       text: 'No order fails',
       checks: [run.counts('failed orders', 0)],

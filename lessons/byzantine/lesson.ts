@@ -101,7 +101,8 @@ export const quiz = [
     to: 68,
     step: 4,
     key: 48,
-    tolerance: 4,
+    mistakes: { 'forgets that the reports start late': 60, 'takes the delay both ways': 22.5 },
+    formerlyRight: [44, 52],
     safe: {
       text: 'All three pay',
       checks: [expectPaying(3)],

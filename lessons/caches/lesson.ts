@@ -69,7 +69,8 @@ export const quiz = [
     to: 400,
     step: 20,
     key: 260,
-    tolerance: 20,
+    mistakes: { 'races against the database’s write': 200, 'counts only the delete’s travel': 300 },
+    formerlyRight: [240, 280],
     safe: {
       text: 'The next visitor gets $12',
       checks: [run.counts('cachedPrice', 12), run.counts('staleReads', 0)],

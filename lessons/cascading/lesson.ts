@@ -132,7 +132,8 @@ export const quiz = [
     to: 24,
     step: 1,
     key: 7,
-    tolerance: 1,
+    mistakes: { 'leaves out the retries': 20, 'counts two tries': 10 },
+    formerlyRight: [6, 8],
     safe: {
       text: 'The shop recovers',
       checks: [run.measures('errors', [16, 38], { atMost: 0 })],

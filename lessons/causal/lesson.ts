@@ -78,7 +78,8 @@ export const quiz = [
     to: 5.8,
     step: 0.4,
     key: 4.6,
-    tolerance: 0.4,
+    mistakes: { 'forgets the way to Bob': 3.4, 'forgets Bob’s typing': 3 },
+    formerlyRight: [4.2, 5],
     safe: {
       text: 'Cem keeps the table',
       checks: [run.counts('acted', 0)],

@@ -36,19 +36,20 @@ export const quiz = [
   }),
   ask.breakingPoint('race-with-the-bank', 'Hybrid clocks without a wait', variants.withUpdateDelay, {
     situation:
-      'Clocks are hybrid, with no commit wait. Server A’s clock is 18 ms fast, and B’s 18 ms slow. Server A stamps “ordered”, and sends B an update. Through the bank, “cancelled” reaches B 13 ms after that stamp.',
+      'Clocks are hybrid, with no commit wait. Server A’s clock is 25 ms fast, and B’s 25 ms slow. At 31 ms, A stamps “ordered”, and sends B an update. Through the bank, “cancelled” reaches B at 44 ms.',
     question: 'What is the smallest delay of the update at which “cancelled” loses?',
     section: 'A cause outside your system carries no timestamp',
     hints: ['Two paths lead from A to B. Which of them carries the order’s timestamp?'],
     reason:
-      'Only the update carries the timestamp, so it must beat the 13 ms through the bank. If it doesn’t, B uses its clock, which is 36 ms behind A’s.',
+      'Only the update carries the timestamp, so it must beat the 13 ms through the bank. If it doesn’t, B uses its clock, which is 50 ms behind A’s.',
     label: 'Delay of the update',
     unit: 'ms',
     from: 4,
     to: 80,
     step: 4,
     key: 16,
-    tolerance: 4,
+    mistakes: { 'races against the skew': 50, 'races against one clock’s error': 25 },
+    formerlyRight: [12, 20],
     safe: {
       text: 'Both servers keep “cancelled”',
       checks: [bothCancelled],

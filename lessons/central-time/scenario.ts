@@ -25,7 +25,7 @@ export const longerWaitLargerError: Variant = { knobs: { wait: 30, error: 25 } }
 
 /** With 6 ms on each client's link, and 1 ms at the bank, “cancelled” reaches B 13 ms after A's “done”. */
 export const withUpdateDelay = (delayMs: number): Variant => ({
-  knobs: { timestamps: 'hybrid', error: 18, 'replication-delay': delayMs },
+  knobs: { timestamps: 'hybrid', error: 25, 'replication-delay': delayMs },
   rules: [...bothWays('shop', 'A'), ...bothWays('bank', 'B')].map((link) => ({
     ...link,
     rules: constantLatency(6 * ms),

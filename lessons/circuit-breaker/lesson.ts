@@ -114,7 +114,8 @@ export const quiz = [
     to: 1.5,
     step: 0.1,
     key: 0.5,
-    tolerance: 0.1,
+    mistakes: { 'must outlast the timeout': 1, 'adds the timeout': 1.5 },
+    formerlyRight: [0.4, 0.6],
     safe: {
       text: 'The breaker stays closed',
       checks: [run.counts('failed at once', 0), run.measures('goodput', [5, 7], { atLeast: 9 })],

@@ -157,7 +157,8 @@ export const quiz = [
       to: 300,
       step: 20,
       key: 120,
-      tolerance: 20,
+      mistakes: { 'forgets the fast clock': 170, 'adds the fast clock': 230 },
+      formerlyRight: [100, 140],
       safe: {
         text: 'The lamp ends up off',
         checks: expectLamps('off'),

@@ -163,7 +163,8 @@ export const quiz = [
     to: 480,
     step: 40,
     key: 320,
-    tolerance: 40,
+    mistakes: { 'forgets the usual lag': 400 },
+    formerlyRight: [280, 360],
     safe: {
       text: 'At most 20 orders are lost',
       checks: numbers({ lost: { atMost: 20 } }),

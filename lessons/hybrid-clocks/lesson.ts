@@ -111,7 +111,8 @@ export const quiz = [
       to: 480,
       step: 30,
       key: 120,
-      tolerance: 30,
+      mistakes: { 'starts from the time of “baked”': 60, 'starts from the time of the order': 140 },
+      formerlyRight: [90, 150],
       safe: {
         text: 'The backup has all three steps',
         checks: expectBackupLines(1, 1, 1),

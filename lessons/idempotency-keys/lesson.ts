@@ -86,19 +86,20 @@ export const quiz = [
   }),
   ask.breakingPoint('slow-charge', 'A charge that gets slower', variants.withChargeTime, {
     situation:
-      'Payments looks up the key, charges the card if the key is new, and then saves the key. Each message takes 50 ms. After 250 ms without a receipt, the phone retries with the same key.',
+      'Payments looks up the key, charges the card if the key is new, and then saves the key. Nora’s first try arrives at 60 ms. If the receipt is late, her phone’s retry arrives at 310 ms, with the same key.',
     question: 'What is the shortest charge time at which Nora pays twice?',
     section: 'Two tries can both pass the look-up',
-    hints: ['When does the retry reach Payments? When is the key saved?'],
+    hints: ['When is the key saved? How much time is there between the two look-ups?'],
     reason:
-      'The retry arrives 250 ms after the first try. If the charge takes longer, its key isn’t saved yet, so both tries charge.',
+      'The retry arrives 310 − 60 = 250 ms after the first try. If the charge takes longer, its key isn’t saved yet, so both tries charge.',
     label: 'A charge takes',
     unit: 'ms',
     from: 20,
     to: 300,
     step: 20,
     key: 260,
-    tolerance: 20,
+    mistakes: { 'forgets that the charge starts late': 310 },
+    formerlyRight: [240, 280],
     safe: {
       text: 'Nora pays $10',
       checks: [...expectPaid(10)],

@@ -81,7 +81,7 @@ export const quiz = [
   }),
   ask.breakingPoint('early-read', 'Two sales, closer and closer', variants.withBensRead, {
     situation:
-      'At Read Committed, each sale reads a counter, sets it one higher, and commits. The database runs Ann’s read at 180 ms, her write, which locks the row, at 340 ms, and her commit at 500 ms.',
+      'At Read Committed, each sale reads a counter, sets it one higher, and commits. The database runs Ann’s read at 180 ms. Her write locks the row 160 ms later, and she commits 160 ms after that.',
     question: 'What is the latest time at which Ben’s read leads to a lost sale?',
     section: 'By default, what you read can change before you commit',
     hints: ['Does a plain read wait for a lock? From when does it see Ann’s write?'],
@@ -93,7 +93,8 @@ export const quiz = [
     to: 190,
     step: 20,
     key: 490,
-    tolerance: 20,
+    mistakes: { 'takes the lock for the end': 340 },
+    formerlyRight: [470, 510],
     safe: {
       text: '2 sold, 2 counted',
       checks: numbers({ sold: 2, counter: 2 }),

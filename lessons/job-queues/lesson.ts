@@ -108,7 +108,8 @@ export const quiz = [
     to: 5.9,
     step: 0.3,
     key: 2.6,
-    tolerance: 0.3,
+    mistakes: { 'forgets all messages': 4, 'counts the job and “delete”': 3.2, 'forgets one message': 2.8 },
+    formerlyRight: [2.3, 2.9],
     safe: {
       text: 'One book',
       checks: numbers({ books: 1 }),

@@ -76,19 +76,20 @@ export const quiz = [
   }),
   ask.breakingPoint('faster-network', 'A network that gets faster', variants.withFastNetwork, {
     situation:
-      'Orders go from Shop to Payment to Kitchen. Each logs an order and passes it on immediately. The log is sorted by wall clocks, and only Payment’s is wrong: 45 ms fast. You make the network faster.',
+      'Orders go from Shop to Payment to Kitchen. Each logs an order and passes it on immediately. Wall clocks sort the log. Payment’s is 30 ms fast, and Kitchen’s 15 ms slow. You make the network faster.',
     question: 'What is the largest delay at which the log puts an effect before its cause?',
     section: 'A merged log can put an effect before its cause',
-    hints: ['Which line does the fast clock move down the log? How much later is the next line written?'],
+    hints: ['How far apart are the two wrong clocks? How much time passes between their lines?'],
     reason:
-      '“Paid” is stamped 45 ms too late, and “cooked” follows one message later. A faster network needs better clocks, or a counter.',
+      'Payment’s clock is 45 ms ahead of Kitchen’s, and “cooked” follows one message later. A faster network needs better clocks, or a counter.',
     label: 'Delay of each message',
     unit: 'ms',
     from: 200,
     to: 10,
     step: 10,
     key: 40,
-    tolerance: 10,
+    mistakes: { 'counts two messages': 22.5, 'forgets the slow clock': 30 },
+    formerlyRight: [30, 50],
     safe: {
       text: '“Paid” is listed before “cooked”',
       checks: [run.counts('misplaced', 0)],

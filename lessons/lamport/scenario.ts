@@ -28,4 +28,7 @@ export const twoOvertakes: Variant = {
   script: [delayPizza, inFlight(delay(message('payment', 'kitchen', 'job'), 200 * ms), 20 * ms)],
 };
 
-export const withFastNetwork = (latency: number): Variant => ({ knobs: { 'payment-clock': 45, latency } });
+export const withFastNetwork = (latency: number): Variant => ({
+  knobs: { 'payment-clock': 30, latency },
+  script: [{ at: 0, command: { verb: 'clock', node: 'kitchen', offsetUs: -15 * ms } }],
+});

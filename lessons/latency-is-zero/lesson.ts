@@ -99,7 +99,8 @@ export const quiz = [
     to: 100,
     step: 5,
     key: 20,
-    tolerance: 5,
+    mistakes: { 'forgets the work': 30, 'forgets the way back': 36, 'takes a trip per dish': 3 },
+    formerlyRight: [15, 25],
     safe: {
       text: 'The menu loads within 300 ms',
       checks: [run.counts('ms', { atMost: 300 })],

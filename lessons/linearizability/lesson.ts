@@ -97,7 +97,8 @@ export const quiz = [
     to: 150,
     step: 10,
     key: 130,
-    tolerance: 10,
+    mistakes: { 'ends the write when A saves it': 105 },
+    formerlyRight: [120, 140],
     safe: {
       text: 'Bob’s 0 is allowed',
       checks: [run.returns('bob-reads', 0), run.satisfies('linearizable')],

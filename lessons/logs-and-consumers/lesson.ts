@@ -98,7 +98,7 @@ export const quiz = [
     to: 10,
     step: 1,
     key: 7,
-    tolerance: 0,
+    mistakes: { 'forgets both messages': 8.6, 'forgets one message': 7.7 },
     safe: {
       text: 'Each refund is paid once',
       checks: numbers({ paid: 10, repeated: 0 }),

@@ -174,7 +174,8 @@ export const quiz = [
     to: 400,
     step: 20,
     key: 180,
-    tolerance: 20,
+    mistakes: { 'forgets the way back': 330 },
+    formerlyRight: [160, 200],
     safe: {
       text: 'One charge',
       checks: expectCharges(1),

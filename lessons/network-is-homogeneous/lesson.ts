@@ -109,7 +109,12 @@ export const quiz = [
     to: 800,
     step: 50,
     key: 350,
-    tolerance: 50,
+    mistakes: {
+      'forgets the link’s share': 450,
+      'looks at the fastest link': 440,
+      'forgets the minimum': 240,
+    },
+    formerlyRight: [300, 400],
     safe: {
       text: 'Every answer comes in time',
       checks: numbers({ alarms: 0 }),

@@ -127,7 +127,8 @@ export const quiz = [
     to: 1050,
     step: 50,
     key: 400,
-    tolerance: 50,
+    mistakes: { 'waits out the last repeat': 480, 'counts the order as a repeat': 240 },
+    formerlyRight: [350, 450],
     safe: {
       text: 'Sam bakes one pizza',
       checks: [run.counts('pizzas', 1)],

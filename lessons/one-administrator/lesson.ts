@@ -109,7 +109,8 @@ export const quiz = [
     to: 5.2,
     step: 0.2,
     key: 4.8,
-    tolerance: 0.2,
+    mistakes: { 'forgets the second between orders': 5.7, 'takes the delay for the gap': 4 },
+    formerlyRight: [4.6, 5],
     safe: {
       text: 'Every pizza has an address',
       checks: numbers({ lost: 0 }),

@@ -97,7 +97,8 @@ export const quiz = [
     to: 2.4,
     step: 0.1,
     key: 1.4,
-    tolerance: 0.1,
+    mistakes: { 'takes the timeout for the end': 0.65, 'forgets that the answer starts late': 1.7 },
+    formerlyRight: [1.3, 1.5],
     safe: {
       text: 'Posted, and labelled “sent”',
       checks: [run.hasFacts({ shown: 1, sent: 1, refused: 0 })],

@@ -167,7 +167,7 @@ export const quiz = [
     to: 8,
     step: 1,
     key: 3,
-    tolerance: 0,
+    mistakes: { 'thinks that one loss is enough': 1, 'thinks that the outbox must give up': 8 },
     safe: {
       text: 'Both get a lamp',
       checks: expectTotals(2, 2),

@@ -130,7 +130,8 @@ export const quiz = [
     to: 490,
     step: 20,
     key: 230,
-    tolerance: 20,
+    mistakes: { 'forgets Dublin’s way back': 130 },
+    formerlyRight: [210, 250],
     safe: {
       text: 'Ann gets the new $12',
       checks: numbers({ stale: 0 }),

@@ -115,7 +115,8 @@ export const quiz = [
     to: 2000,
     step: 100,
     key: 400,
-    tolerance: 100,
+    mistakes: { 'forgets the way back': 700, 'adds up the misses': 1400 },
+    formerlyRight: [300, 500],
     safe: {
       text: 'No false alarm',
       checks: [...expectDeclaredDead()],

@@ -70,19 +70,20 @@ export const quiz = [
   }),
   ask.breakingPoint('early-prepare', 'A name on its way', variants.withBobsPrepare, {
     situation:
-      'In Paxos, Ann sends accept #1, and crashes. It reaches S1 at 250 ms, S2 at 450 ms and S3 at 650 ms. Bob can reach only S1 and S3, and his prepare #2 reaches both at the same time.',
+      'In Paxos, Ann sends accept #1 at 100 ms, and crashes. It takes 150 ms to S1, 350 ms to S2 and 550 ms to S3. Bob can reach only S1 and S3, and his prepare #2 reaches both at the same time.',
     question: 'What is the latest arrival that gets Bob the seat?',
     section: 'Accepted isn’t chosen',
     hints: ['What do S1 and S3 report? Can Bob tell whether a reported name is chosen?'],
     reason:
-      'From 250 ms on, S1 reports “Ann”. Bob can’t tell whether that name is chosen, so he must adopt it.',
+      'From 100 + 150 = 250 ms on, S1 reports “Ann”. Bob can’t tell whether that name is chosen, so he must adopt it.',
     label: 'Bob’s prepare arrives at',
     unit: 'ms',
     from: 540,
     to: 120,
     step: 30,
     key: 240,
-    tolerance: 30,
+    mistakes: { 'waits until the name is chosen': 450 },
+    formerlyRight: [210, 270],
     safe: {
       text: 'Ann gets the seat',
       checks: [run.returns('bob-books', 'Ann')],

@@ -103,19 +103,20 @@ export const quiz = [
   }),
   ask.breakingPoint('head-start', 'A head start in an election', variants.withFollowersApart, {
     situation:
-      'S1 wins term 1, crashes, and stays down. S2’s election timeout ends 455 ms before S3’s. A candidate waits at least 1 s for votes.',
+      'S1 wins term 1, crashes, and stays down. S2’s election timeout ends at 3,364 ms, and S3’s at 3,819 ms. A candidate waits at least 1 s for votes.',
     question: 'What is the smallest one-way delay between S2 and S3 that splits the vote in term 2?',
     section: 'Timeouts decide how soon you get a leader',
     hints: ['What must reach S3 before its own timeout ends? Does S3’s answer have to arrive by then too?'],
     reason:
-      'Only S2’s request must arrive within the 455 ms. S3 then gives its one vote to S2, and restarts its timer.',
+      'Only S2’s request must arrive within those 3,819 − 3,364 = 455 ms. S3 then gives its one vote to S2, and restarts its timer.',
     label: 'Delay between S2 and S3',
     unit: 'ms',
     from: 40,
     to: 600,
     step: 40,
     key: 480,
-    tolerance: 40,
+    mistakes: { 'waits for the vote to come back': 227.5 },
+    formerlyRight: [440, 520],
     safe: {
       text: 'S2 wins term 2',
       checks: [run.has({ ...elected, node: 'S2', contains: 2 })],

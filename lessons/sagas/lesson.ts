@@ -146,7 +146,8 @@ export const quiz = [
     to: 2,
     step: 0.1,
     key: 1.8,
-    tolerance: 0.1,
+    mistakes: { 'forgets the travel of “cancel”': 1.4, 'takes the timeout for the harm': 1.05 },
+    formerlyRight: [1.7, 1.9],
     safe: {
       text: 'The whole trip, or nothing',
       checks: [run.satisfies('all or nothing')],

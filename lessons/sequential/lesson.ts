@@ -82,19 +82,20 @@ export const quiz = [
   }),
   ask.breakingPoint('head-start', 'A head start far from the sequencer', variants.withLisbonDelay, {
     situation:
-      'Lisbon is the sequencer. Ann presses in Oslo, and Ben 95 ms later in Lisbon. Oslo shows Ann’s buzz only when its number has come back.',
+      'Lisbon is the sequencer. Ann presses in Oslo at 10 ms, and Ben in Lisbon at 108 ms. Oslo shows Ann’s buzz only when its number has come back.',
     question: 'What is the smallest one-way delay at which Ann loses?',
     section: 'One counter gives one order',
     hints: ['Where is the order decided, and at which moment?'],
     reason:
-      'The order is fixed when a buzz reaches the sequencer. Ann’s buzz has 95 ms to get there. The way back only delays her screen.',
+      'The order is fixed when a buzz reaches the sequencer. Ann’s buzz has 108 − 10 = 98 ms to get there. The way back only delays her screen.',
     label: 'One-way delay',
     unit: 'ms',
     from: 10,
     to: 200,
     step: 10,
     key: 100,
-    tolerance: 10,
+    mistakes: { 'waits for the number to come back': 49, 'forgets that Ann presses late': 108 },
+    formerlyRight: [90, 110],
     safe: {
       text: 'Ann wins on both screens',
       checks: expectWinner('Ann'),

@@ -39,5 +39,5 @@ export const secondNumberLost: Variant = {
 };
 
 export const withLisbonDelay = (latency: number): Variant => ({
-  knobs: { ...lisbonSequencer.knobs, gap: 95, latency },
+  knobs: { ...lisbonSequencer.knobs, gap: 98, latency },
 });

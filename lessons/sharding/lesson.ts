@@ -102,7 +102,8 @@ export const quiz = [
     to: 80,
     step: 4,
     key: 36,
-    tolerance: 4,
+    mistakes: { 'forgets the other comments': 50 },
+    formerlyRight: [32, 40],
     safe: {
       text: 'Every comment is saved',
       checks: [run.counts('rejected', 0)],

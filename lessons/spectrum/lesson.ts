@@ -178,7 +178,8 @@ export const quiz = [
     to: 200,
     step: 10,
     key: 40,
-    tolerance: 10,
+    mistakes: { 'forgets the way to Bob': 65 },
+    formerlyRight: [30, 50],
     safe: {
       text: 'Cem reads “Pizza?”',
       checks: [run.returns('cem-looks', 'Pizza?')],

@@ -160,7 +160,8 @@ export const quiz = [
     to: 6,
     step: 0.25,
     key: 2.75,
-    tolerance: 0.25,
+    mistakes: { 'forgets the payment': 4 },
+    formerlyRight: [2.5, 3],
     safe: {
       text: 'Each customer pays once',
       checks: numbers({ paid: 10, chargedTwice: 0 }),

@@ -114,21 +114,22 @@ export const quiz = [
   }),
   ask.breakingPoint('outgrown-margin', 'Deadlines on a slow day', variants.withWorkTime, {
     situation:
-      '50 users come per second, and each leaves after 1 s. The database takes the oldest request first, but skips any request that has at most 70 ms left.',
+      '50 users come per second, and each leaves after 1 s. The database takes the oldest request first, but skips any request whose user has already waited 930 ms.',
     question:
       'What is the smallest work time per request at which, after a few seconds, no user gets an answer?',
     chart,
     section: 'Skip the work that can’t finish in time',
     hints: ['In an overload, how much time is left for the oldest request that isn’t skipped?'],
     reason:
-      'In an overload, each request starts with just over 70 ms left. So the margin, not the user’s 1 s, must cover the work.',
+      'In an overload, each request starts with just over 1,000 − 930 = 70 ms left. So that margin, not the user’s 1 s, must cover the work.',
     label: 'Work per request',
     unit: 'ms',
     from: 10,
     to: 810,
     step: 40,
     key: 90,
-    tolerance: 40,
+    mistakes: { 'takes the user’s whole second': 1000 },
+    formerlyRight: [50, 130],
     safe: {
       text: 'Users still get answers',
       checks: [run.measures('goodput', [6, 13], { atLeast: 15 })],

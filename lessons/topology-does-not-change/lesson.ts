@@ -111,7 +111,8 @@ export const quiz = [
     to: 20,
     step: 1,
     key: 4,
-    tolerance: 1,
+    mistakes: { 'forgets both trips': 7, 'forgets one trip': 5.2 },
+    formerlyRight: [3, 5],
     safe: {
       text: 'Every order finds a kitchen',
       checks: numbers({ misdirected: 0 }),

@@ -102,7 +102,7 @@ export const quiz = [
     to: 8,
     step: 1,
     key: 5,
-    tolerance: 0,
+    mistakes: { 'forgets the polls': 6 },
     safe: {
       text: 'The bill is at most $10.80',
       checks: [run.counts('dollars', { atMost: 10.8 })],

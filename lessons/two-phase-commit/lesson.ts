@@ -85,10 +85,10 @@ export const quiz = [
   }),
   ask.breakingPoint('slow-voter', 'A slow hotel', variants.withSlowHotel, {
     situation:
-      'Nothing crashes. The airline votes yes at 0.2 s, but gives up after 3 s without a decision. The site waits 5 s for votes. Its decision reaches the airline 0.4 s after the last vote arrives.',
+      'Nothing crashes. The airline has voted yes, but gives up at 3.2 s if it has no decision. The site waits 5 s for votes. Its decision reaches the airline 0.4 s after the last vote arrives.',
     question: 'How late must the hotel’s yes arrive for Nora to get half a trip?',
     section: 'A yes vote can’t be taken back',
-    hints: ['When does the airline give up? Does the site know that when it counts the votes?'],
+    hints: ['What must reach the airline before it gives up? When must the site send that?'],
     reason:
       'The airline gives up at 3.2 s, so the last vote must arrive by 2.8 s. One slow participant keeps the others in doubt.',
     label: 'The hotel’s vote arrives',
@@ -97,7 +97,8 @@ export const quiz = [
     to: 4.75,
     step: 0.25,
     key: 3,
-    tolerance: 0.25,
+    mistakes: { 'forgets the decision’s trip': 3.2, 'waits for the site’s timeout': 5 },
+    formerlyRight: [2.75, 3.25],
     safe: {
       text: 'Nora gets room and seat',
       checks: expectStatuses('committed', 'committed'),

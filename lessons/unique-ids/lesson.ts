@@ -104,7 +104,8 @@ export const quiz = [
     to: 500,
     step: 25,
     key: 275,
-    tolerance: 25,
+    mistakes: { 'compares with the moment of the jump': 90 },
+    formerlyRight: [250, 300],
     safe: {
       text: 'Every order is stored',
       checks: numbers({ confirmed: 4, overwritten: 0 }),

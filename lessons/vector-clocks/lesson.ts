@@ -118,7 +118,8 @@ export const quiz = [
     to: 200,
     step: 10,
     key: 180,
-    tolerance: 10,
+    mistakes: { 'forgets that sushi starts late': 235, 'takes the first conflict for the end': 60 },
+    formerlyRight: [170, 190],
     safe: {
       text: 'Only tacos are left',
       checks: [expectPlans('tacos')],

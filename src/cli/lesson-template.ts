@@ -152,7 +152,7 @@ export const quiz = [
     to: 30,
     step: 20,
     key: 90,
-    tolerance: 20,
+    mistakes: { 'WRITE a mistake, with the limit that it leads to': 50 },
     safe: { text: 'WRITE what happens', checks: charges(1), because: 'WRITE why this value is still safe.' },
     broken: { text: 'WRITE what goes wrong', checks: charges(2), because: 'WRITE why it breaks sooner.' },
   }),

@@ -1,7 +1,6 @@
 /** Scores ways of answering multiple-choice questions without understanding them. */
 
 import type { Question } from '../schema/quiz';
-import { isAccepted } from './breaking-point';
 import { getChoices } from './choices';
 
 export interface BlindScore {
@@ -87,7 +86,7 @@ function getKey(question: Question): Key | null {
       return {
         options: question.stops.map(({ value }) => ({
           text: String(value),
-          isCorrect: isAccepted(question, value),
+          isCorrect: value === question.key,
         })),
         form: 'slider',
       };

@@ -1,4 +1,7 @@
-/** Grades “Find the breaking point”. A response is a value of the slider, as text. */
+/**
+ * Grades “Find the breaking point”. Only the first stop that breaks is right, because the panel shows that the one
+ * before it holds.
+ */
 
 import { formatWithUnit } from '#/engine/scenario/knobs';
 import type { QuestionOf } from '../schema/quiz';
@@ -6,11 +9,17 @@ import type { QuestionGrader } from './question-grader';
 
 export type BreakingPoint = QuestionOf<'breaking-point'>;
 
-/** Keeps the rounding of decimal steps from deciding an answer. */
-const EPSILON = 1e-9;
+/**
+ * Returns the response that chooses a stop, which is its value as text. At a stop that was formerly right, that text
+ * is a saved answer with a point, so choosing the stop today gives another response.
+ */
+export const toResponse = ({ formerlyRight }: BreakingPoint, value: number): string =>
+  formerlyRight?.includes(value) ? `exactly ${value}` : String(value);
 
-export const isAccepted = ({ key, tolerance }: BreakingPoint, value: number): boolean =>
-  Math.abs(value - key) <= tolerance + EPSILON;
+/** Returns the value that a response chooses, or undefined if it names no stop. */
+export const parseResponse = (question: BreakingPoint, response: string): number | undefined =>
+  question.stops.find(({ value }) => response === String(value) || response === toResponse(question, value))
+    ?.value;
 
 const getKeyIndex = ({ stops, key }: BreakingPoint): number => stops.findIndex(({ value }) => value === key);
 
@@ -32,41 +41,34 @@ export function getSliderRange({ stops }: BreakingPoint) {
   return { min, max, step: Number(((max - min) / (stops.length - 1)).toFixed(6)) };
 }
 
-/** Returns the answers that are right, such as "110 ms to 130 ms". */
-export function formatAccepted(question: BreakingPoint): string {
-  const values = question.stops.map(({ value }) => value).filter((value) => isAccepted(question, value));
-  const ends = new Set([Math.min(...values), Math.max(...values)]);
-  return Array.from(ends, (value) => formatWithUnit(value, question.unit)).join(' to ');
-}
-
 /** One attempt, because it reveals the key. */
 export const breakingPointGrader: QuestionGrader<BreakingPoint> = {
-  getPrompt({ id, question, stops, unit }, attempts) {
+  getPrompt(question, attempts) {
     if (attempts.length > 0) return null;
-    const options = stops.map(({ value }) => ({
-      id: String(value),
-      text: formatWithUnit(value, unit),
+    const options = question.stops.map(({ value }) => ({
+      id: toResponse(question, value),
+      text: formatWithUnit(value, question.unit),
       isStruck: false,
     }));
-    return { id, text: question, options, isScale: true };
+    return { id: question.id, text: question.question, options, isScale: true };
   },
   grade(question, response) {
-    const index = question.stops.findIndex(({ value }) => String(value) === response);
-    if (index < 0) return null;
-    const isCorrect = isAccepted(question, Number(response));
+    const answer = parseResponse(question, response);
+    if (answer === undefined) return null;
     const format = (value: number) => formatWithUnit(value, question.unit);
-    const side = index < getKeyIndex(question) ? question.safe : question.broken;
-    const sentences = [
-      Number(response) !== question.key &&
-        `You said ${format(Number(response))}${isCorrect ? ', which is close enough' : ''}.`,
-      !isCorrect && side.because,
-      `On this slider, the breaking point is ${format(question.key)}.`,
-    ];
-    return { isCorrect, feedback: sentences.filter(Boolean).join(' ') };
+    const solution = `On this slider, the breaking point is ${format(question.key)}.`;
+    if (answer === question.key) return { isCorrect: true, feedback: solution };
+    const said = `You said ${format(answer)}.`;
+    if (response !== toResponse(question, answer))
+      return {
+        isCorrect: true,
+        feedback: `${said} ${solution} When you answered, one step away still counted.`,
+      };
+    const isSafe = question.stops.findIndex(({ value }) => value === answer) < getKeyIndex(question);
+    return {
+      isCorrect: false,
+      feedback: `${said} ${question[isSafe ? 'safe' : 'broken'].because} ${solution}`,
+    };
   },
-  describeKey: (question) => [
-    question.tolerance > 0
-      ? `${formatWithUnit(question.key, question.unit)} (${formatAccepted(question)} is right)`
-      : formatAccepted(question),
-  ],
+  describeKey: ({ key, unit }) => [formatWithUnit(key, unit)],
 };

@@ -135,10 +135,12 @@ export const question = z.discriminatedUnion('kind', [
     unit: z.string(),
     /** The slider's evenly spaced values and their runs, from the safe end, where it starts. */
     stops: z.array(z.strictObject({ value: z.number(), variant })).check(z.minLength(6), z.maxLength(21)),
-    /** The first value at which the system breaks. Verification computes it. */
+    /** The first value at which the system breaks, and the only right answer. Verification computes it. */
     key: z.number(),
-    /** An answer is right if it is at most this far from the key, in the slider's unit. */
-    tolerance: z.number().check(z.minimum(0)),
+    /** The limit that each mistake leads to, in the slider's unit. List at least those that the feedback names. */
+    mistakes: z.record(z.string(), z.number()),
+    /** Other stops that release 5.0.0 accepted. Answers from then keep their point. A new question has none. */
+    formerlyRight: z.optional(z.array(z.number())),
     safe: side,
     broken: side,
   }),

@@ -1,8 +1,13 @@
 /** The panel of “Find the breaking point”: a slider to commit to, and then the runs on both sides of the true point. */
 
 import { useDeferredValue, useEffect, useMemo, useState } from 'react';
-import { type BreakingPoint, getSides, getSliderRange } from '#/course/grading/breaking-point';
-import type { Attempt } from '#/course/grading/question-grader';
+import {
+  type BreakingPoint,
+  getSides,
+  getSliderRange,
+  parseResponse,
+  toResponse,
+} from '#/course/grading/breaking-point';
 import { getQuestionState } from '#/course/grading/question-state';
 import { getQuestionEnding } from '#/course/puzzles/timed-ending';
 import { formatWithUnit } from '#/engine/scenario/knobs';
@@ -51,9 +56,15 @@ function useStopRun(
   return { player, stopUs, playback: useTimedPlayback(isAnswered ? player : null, stopUs, isAtEnd) };
 }
 
+interface ScaleProps {
+  question: BreakingPoint;
+  answer: number;
+  /** Undefined for an answer that gets no verdict. */
+  isCorrect: boolean | undefined;
+}
+
 /** The slider's range, divided at the breaking point, with the learner's answer on it. */
-function Scale({ question, attempt }: { question: BreakingPoint; attempt: Attempt }) {
-  const answer = Number(attempt.response);
+function Scale({ question, answer, isCorrect }: ScaleProps) {
   const { min, max } = getSliderRange(question);
   const sides = getSides(question).sort((a, b) => a.value - b.value);
   const toPercent = (value: number) => `${(100 * (value - min)) / (max - min)}%`;
@@ -61,7 +72,7 @@ function Scale({ question, attempt }: { question: BreakingPoint; attempt: Attemp
   return (
     <div className={styles.scale}>
       <p>
-        Your answer <AnswerMark isCorrect={attempt.isCorrect} />{' '}
+        Your answer {isCorrect !== undefined && <AnswerMark isCorrect={isCorrect} />}{' '}
         <b>{formatWithUnit(answer, question.unit)}</b>
       </p>
       <svg aria-hidden="true">
@@ -77,6 +88,10 @@ function Scale({ question, attempt }: { question: BreakingPoint; attempt: Attemp
 export function BreakingPointPanel(props: Props) {
   const { question, saved, onChange } = props;
   const [attempt] = getQuestionState(question, saved.responses).attempts;
+  const answer = attempt && parseResponse(question, attempt.response);
+  // An answer that was formerly right keeps its point, but “Right” would contradict the runs beside it.
+  const isCorrect = attempt?.isCorrect && answer !== question.key ? undefined : attempt?.isCorrect;
+  const tone = isCorrect ? 'success' : 'failure';
   const sides = getSides(question);
   const start = question.stops[0]?.value ?? 0;
   const [guess, setGuess] = useState(start);
@@ -96,7 +111,7 @@ export function BreakingPointPanel(props: Props) {
   const hint = question.hints[hintIndex];
 
   function commit(): void {
-    onChange({ hints: saved.hints, responses: [String(guess)] });
+    onChange({ hints: saved.hints, responses: [toResponse(question, guess)] });
     setPhase(prefersReducedMotion ? 'broken' : 'comparing');
   }
 
@@ -110,7 +125,10 @@ export function BreakingPointPanel(props: Props) {
     if (!attempt) return hint && <FeedbackLine label="Hint:" text={hint} />;
     return (
       <>
-        <FeedbackLine label={<AnswerVerdict isCorrect={attempt.isCorrect} />} text={attempt.feedback} />
+        <FeedbackLine
+          label={isCorrect === undefined ? 'You keep your point.' : <AnswerVerdict isCorrect={isCorrect} />}
+          text={attempt.feedback}
+        />
         <FeedbackLine label="Why:" text={question.reason}>
           {props.sectionUrl && !attempt.isCorrect && <a href={props.sectionUrl}>Reread the section</a>}
         </FeedbackLine>
@@ -141,9 +159,9 @@ export function BreakingPointPanel(props: Props) {
         )
       }
       answers={
-        attempt ? (
+        answer !== undefined ? (
           <>
-            <Scale question={question} attempt={attempt} />
+            <Scale question={question} answer={answer} isCorrect={isCorrect} />
             <fieldset className={styles.sides} aria-label="Which run the stage shows">
               {sides.map((each) => (
                 <button
@@ -159,18 +177,21 @@ export function BreakingPointPanel(props: Props) {
             </fieldset>
           </>
         ) : (
-          <CompactSlider
-            {...getSliderRange(question)}
-            label={question.label}
-            value={guess}
-            format={format}
-            onDrag={setGuess}
-            onRelease={setGuess}
-            onCancel={() => setGuess(start)}
-          />
+          <>
+            <CompactSlider
+              {...getSliderRange(question)}
+              label={question.label}
+              value={guess}
+              format={format}
+              onDrag={setGuess}
+              onRelease={setGuess}
+              onCancel={() => setGuess(start)}
+            />
+            <p className={styles.rule}>Choose the first step at which it breaks.</p>
+          </>
         )
       }
-      tone={attempt && (attempt.isCorrect ? 'success' : 'failure')}
+      tone={isCorrect === undefined ? undefined : tone}
       feedback={renderFeedback()}
       tools={
         playback ? (

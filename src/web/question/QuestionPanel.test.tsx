@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { neitherLesson } from '#/course/neither-lesson.fixture';
 import type { Question } from '#/course/schema/quiz';
 import { loadProtocol } from '#/protocols/load-protocol';
-import { click, type Rendered, render } from '#/web/ui/render.fixture';
+import { click, type Rendered, render, setInputValue } from '#/web/ui/render.fixture';
 import { QuestionPanel } from './QuestionPanel';
 import type { SavedResponses } from './question-panel-props';
 
@@ -169,4 +169,30 @@ it('offers a twin only the first hint, since the others are about the originalâ€
   expect(getText('feedback')).not.toContain('Hint');
   for (let i = 0; i < 2; i++) page.container.querySelectorAll('[data-part=toolbar] button').forEach(click);
   expect(readHints()).toEqual(first);
+});
+
+describe('a breaking point', () => {
+  function commit(value: number): void {
+    open('slow-link');
+    setInputValue(page.get<HTMLInputElement>('input[type=range]'), String(value));
+    click(getPart('commit'));
+  }
+
+  it.each([
+    [160, 'failure'],
+    [180, 'success'],
+    [200, 'failure'],
+  ])('judges %i ms as a %s, if it holds at 160 ms and breaks at 180 ms', (value, tone) => {
+    commit(value);
+    expect(getText('panel')).toMatch(/Holds at 160.ms.*Breaks at 180.ms/);
+    expect(getTone()).toBe(tone);
+    open('slow-link', saved);
+    expect(getTone()).toBe(tone);
+  });
+
+  it('keeps the point of an answer that was formerly right, without calling it right', () => {
+    open('slow-link', { responses: ['160'], hints: 0 });
+    expect(getTone()).toBeUndefined();
+    expect(getText('feedback')).toMatch(/^You keep your point. You said 160.ms/);
+  });
 });

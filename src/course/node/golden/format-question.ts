@@ -1,6 +1,7 @@
 /** Formats a question with its key and its feedback, so that a reader can see whether they agree. */
 
-import { formatAccepted, getSides } from '../../grading/breaking-point';
+import { formatWithUnit } from '#/engine/scenario/knobs';
+import { getSides } from '../../grading/breaking-point';
 import { formatQuestionText } from '../../grading/format-question-text';
 import type { Question } from '../../schema/quiz';
 
@@ -27,7 +28,10 @@ function formatAnswers(question: Question): readonly string[] {
     case 'breaking-point':
       return [
         `  ${question.label}, from ${question.stops[0]?.value} to ${question.stops.at(-1)?.value}`,
-        formatOption(true, formatAccepted(question)),
+        formatOption(true, formatWithUnit(question.key, question.unit)),
+        ...Object.entries(question.mistakes).map(([mistake, limit]) =>
+          formatOption(false, `${limit}: ${mistake}`),
+        ),
         ...getSides(question).map(({ value, text, because }) => `  at ${value}: ${text} > ${because}`),
       ];
     case 'transfer':

@@ -33,10 +33,10 @@ it('has another code for each id that a lesson’s questions have or had', async
   }
 });
 
-it('gives a point for a breaking point only if the first answer is within its tolerance', async () => {
+it('gives a point for a breaking point only if the first answer is its key, or was right when it was given', async () => {
   const question = (await browserGrader.loadQuiz('cap')).find(({ kind }) => kind === 'breaking-point');
   assert(question?.kind === 'breaking-point');
-  const { id, name, key, tolerance, unit, stops } = question;
+  const { id, name, key, unit, stops } = question;
   const assignment = { title: 'Week 1', lessons: [assignLesson('cap', [id])], puzzles: [] };
   async function grade(...values: unknown[]) {
     const firstAnswers = [{ question: id, options: values.map(String), isCorrect: true, hints: 0 }];
@@ -47,7 +47,7 @@ it('gives a point for a breaking point only if the first answer is within its to
   }
   const safest = stops[0]?.value;
   expect(await grade(key)).toEqual([1, expect.stringMatching(`^right \\| ${key}\\s${unit}$`)]);
-  expect(await grade(key + tolerance)).toEqual([1, expect.stringMatching(/^right/)]);
-  for (const values of [[safest], [safest, key], [key + 0.001], ['NaN', key]])
+  expect(await grade(150)).toEqual([1, expect.stringMatching(/^right/)]);
+  for (const values of [[safest], ['exactly 150'], [safest, key], [key + 0.001], ['NaN', key]])
     expect(await grade(...values)).toEqual([0, expect.stringMatching(/^wrong/)]);
 });
