@@ -21,7 +21,7 @@ export const quiz = [
     pauseBefore: { type: 'invoked', op: 'crowd-reads' },
     section: 'While an entry is missing, every reader queries',
     isScale: true,
-    hints: ['Which node hands out the leases, and tells the other readers to wait?'],
+    hints: ['Which server hands out the leases, and tells the other readers to wait?'],
     reason:
       'A defence that lives in the cache fails with the cache. Limit the queries in your own servers too.',
     options: [

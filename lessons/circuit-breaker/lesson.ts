@@ -36,7 +36,7 @@ export const quiz = [
     options: [
       option('more', 'More than 70 %', numbers({ share: { atLeast: 70 } }))
         .because(
-          'A breaker can’t bring back a lost request. It only stops calls, good ones too, whenever chance takes it to its limit.',
+          'A breaker can’t bring back a lost request. It only stops calls, good ones too, whenever chance takes it to its threshold.',
         )
         .rightIf('only 10 % of the requests get lost', variants.slightlyFlaky),
       option('same', 'About 60 %', numbers({ share: { atLeast: 60, atMost: 69 } }))
@@ -64,7 +64,7 @@ export const quiz = [
       ],
       key: 'half',
       because:
-        'The average is under the limit, but 3 failures in 10 often happen by chance. Each time, the breaker stops good calls too.',
+        'The average is under the threshold, but 3 failures in 10 often happen by chance. Each time, the breaker stops good calls too.',
     },
   }),
   ask.possibilities('fallback-charge', 'Reviewing a payment fallback', {

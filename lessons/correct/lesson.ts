@@ -23,7 +23,7 @@ export const quiz = [
         .rightIf('Payments is down', variants.paymentsDownNoOutbox),
       option('fast', 'Requests hang', expectViolation(FAST_ANSWERS))
         .because('No request hangs: the shop waits for 1 s at most, and only during the fault.')
-        .rightIf('Payments is slow, and the shop has no timeouts or circuit breaker', variants.stuck, [
+        .rightIf('Payments is slow, and the shop waits without a limit', variants.stuck, [
           'incident',
           'timeouts',
           'breaker',

@@ -51,7 +51,7 @@ export const quiz = [
   }),
   ask.transfer('key-in-loop', 'Reviewing a retry loop', {
     situation:
-      'The provider makes one transfer per key. A job queue runs `payOut` again if the worker crashes. An invoice must be paid once, and a seller can have many invoices.',
+      'The provider makes one transfer per key. If the worker crashes, `payOut` is run again. An invoice must be paid once, and a seller can have many invoices.',
     question: 'Which key is right?',
     exhibit: exhibit.code('payout.ts', [
       'async function payOut(invoice) {',

@@ -47,7 +47,7 @@ export const quiz = [
       difference: 'the viral video alone would fit on its shard',
       variant: variants.withoutResize({ knobs: { hot: 40 } }),
       situation:
-        'Three shards can each write 50 comments per second. Each has four quiet videos, which together get 20. One also has a viral video, which gets 40.',
+        'Three shards can each write 50 comments per second. Each has four quiet videos, which will get 20 in all. One also has a viral video, which will get 40.',
       question: 'How many quiet videos are safe from rejections?',
       isScale: true,
       options: [

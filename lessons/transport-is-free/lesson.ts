@@ -22,7 +22,7 @@ export const quiz = [
     question: 'What does Nora see in the end?',
     section: 'Push for speed, and poll to repair',
     hints: ['Does any message reach the phone after the lost one?'],
-    reason: 'With push alone, only the next change repairs a lost update, and there may be no next change.',
+    reason: 'With push alone, only the next change repairs a lost push, and there may be no next change.',
     pauseBefore: { type: 'dropped', kind: 'change' },
     isScale: true,
     options: [

@@ -174,7 +174,7 @@ it('offers a twin only the first hint, since the others are about the originalâ€
 describe('a breaking point', () => {
   function commit(value: number): void {
     open('slow-link');
-    setInputValue(page.get<HTMLInputElement>('input[type=range]'), String(value));
+    setInputValue(page.get<HTMLInputElement>('input[type=range]'), String(value), 'input', 'change');
     click(getPart('commit'));
   }
 

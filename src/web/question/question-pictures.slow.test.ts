@@ -46,5 +46,42 @@ it('shows only balloons about the present while any question waits for its answe
     }
   }
   // Read each new line: a balloon that is shown must be about a request that is still open, or about a node's state.
-  expect({ shown, hidden }).toMatchInlineSnapshot();
+  expect({ shown, hidden }).toMatchInlineSnapshot(`
+    {
+      "hidden": {
+        "cap/balance": "2 of 3 agreed",
+        "cap/balance-twin": "2 of 3 agreed",
+        "crdts/add-meets-delete": "Sam added cheese",
+        "crdts/two-tags": "Kim added ham | Sam added ham",
+        "pacelc/slow-copy-twin": "Didn’t wait",
+        "paxos/second-booking": "My seat",
+        "transport-is-free/lost-push": "nearby",
+        "transport-is-free/lost-push-twin": "on its way",
+        "two-phase-commit/participant-restarts": "Booked",
+        "two-phase-commit/participant-restarts-twin": "Sold out",
+      },
+      "shown": {
+        "isolation/guarded-cooks": "Who is on duty?",
+        "isolation/guarded-cooks-twin": "Who is on duty?",
+        "job-queues/heartbeats-cut-off": "I see no job",
+        "job-queues/heartbeats-cut-off-twin": "I see no job",
+        "logs-and-consumers/large-batches": "committed 0",
+        "logs-and-consumers/small-batches": "committed 4",
+        "logs-and-consumers/small-batches-twin": "committed 3",
+        "network-is-secure/exact-copy": "1 pizza",
+        "network-is-secure/mac-only": "1 pizza",
+        "pacelc/slow-copy": "1 of 3 stored",
+        "paxos/duel": "It’s free | Is it free?",
+        "paxos/early-prepare": "Is it free?",
+        "paxos/what-bob-knows": "Is it free?",
+        "sagas/crash-without-log": "Book the flight",
+        "sagas/crash-without-log-twin": "Book the hotel",
+        "split-brain/follower-asked-first": "I need a vote",
+        "two-phase-commit/lost-vote": "Waiting…",
+        "two-phase-commit/lost-vote-twin": "Waiting… | Waiting…",
+        "two-phase-commit/participant-restarts": "Waiting…",
+        "two-phase-commit/participant-restarts-twin": "Waiting…",
+      },
+    }
+  `);
 });
