@@ -141,7 +141,7 @@ export function BreakingPointPanel(props: Props) {
       props.renderNext('primary')
     ) : (
       <Button variant="primary" data-part="commit" unavailable={guess === start} onClick={commit}>
-        {guess === start ? 'Drag the slider' : `It breaks at ${format(guess)}`}
+        {guess === start ? 'Drag to where it first breaks' : `It breaks at ${format(guess)}`}
       </Button>
     );
   }
@@ -177,18 +177,15 @@ export function BreakingPointPanel(props: Props) {
             </fieldset>
           </>
         ) : (
-          <>
-            <CompactSlider
-              {...getSliderRange(question)}
-              label={question.label}
-              value={guess}
-              format={format}
-              onDrag={setGuess}
-              onRelease={setGuess}
-              onCancel={() => setGuess(start)}
-            />
-            <p className={styles.rule}>Choose the first step at which it breaks.</p>
-          </>
+          <CompactSlider
+            {...getSliderRange(question)}
+            label={question.label}
+            value={guess}
+            format={format}
+            onDrag={setGuess}
+            onRelease={setGuess}
+            onCancel={() => setGuess(start)}
+          />
         )
       }
       tone={isCorrect === undefined ? undefined : tone}
