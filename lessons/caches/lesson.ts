@@ -21,7 +21,7 @@ export const quiz = [
     pauseBefore: { type: 'invoked', op: 'crowd-reads' },
     section: 'While an entry is missing, every reader queries',
     isScale: true,
-    hints: ['Which node hands out the leases, and tells the other readers to wait?'],
+    hints: ['Which server hands out the leases, and tells the other readers to wait?'],
     reason:
       'A defence that lives in the cache fails with the cache. Limit the queries in your own servers too.',
     options: [
@@ -69,7 +69,8 @@ export const quiz = [
     to: 400,
     step: 20,
     key: 260,
-    tolerance: 20,
+    mistakes: { 'races against the database’s write': 200, 'counts only the delete’s travel': 300 },
+    formerlyRight: [240, 280],
     safe: {
       text: 'The next visitor gets $12',
       checks: [run.counts('cachedPrice', 12), run.counts('staleReads', 0)],

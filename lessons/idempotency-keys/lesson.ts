@@ -51,7 +51,7 @@ export const quiz = [
   }),
   ask.transfer('key-in-loop', 'Reviewing a retry loop', {
     situation:
-      'The provider makes one transfer per key. A job queue runs `payOut` again if the worker crashes. An invoice must be paid once, and a seller can have many invoices.',
+      'The provider makes one transfer per key. If the worker crashes, `payOut` is run again. An invoice must be paid once, and a seller can have many invoices.',
     question: 'Which key is right?',
     exhibit: exhibit.code('payout.ts', [
       'async function payOut(invoice) {',
@@ -86,19 +86,20 @@ export const quiz = [
   }),
   ask.breakingPoint('slow-charge', 'A charge that gets slower', variants.withChargeTime, {
     situation:
-      'Payments looks up the key, charges the card if the key is new, and then saves the key. Each message takes 50 ms. After 250 ms without a receipt, the phone retries with the same key.',
+      'Payments looks up the key, charges the card if the key is new, and then saves the key. Nora’s first try arrives at 60 ms. If the receipt is late, her phone’s retry arrives at 310 ms, with the same key.',
     question: 'What is the shortest charge time at which Nora pays twice?',
     section: 'Two tries can both pass the look-up',
-    hints: ['When does the retry reach Payments? When is the key saved?'],
+    hints: ['When is the key saved? How much time is there between the two look-ups?'],
     reason:
-      'The retry arrives 250 ms after the first try. If the charge takes longer, its key isn’t saved yet, so both tries charge.',
+      'The retry arrives 310 − 60 = 250 ms after the first try. If the charge takes longer, its key isn’t saved yet, so both tries charge.',
     label: 'A charge takes',
     unit: 'ms',
     from: 20,
     to: 300,
     step: 20,
     key: 260,
-    tolerance: 20,
+    mistakes: { 'forgets that the charge starts late': 310 },
+    formerlyRight: [240, 280],
     safe: {
       text: 'Nora pays $10',
       checks: [...expectPaid(10)],
