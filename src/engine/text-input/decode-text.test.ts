@@ -14,6 +14,9 @@ describe('decodeText', () => {
 
   it('decodes UTF-8 without a byte order mark', () => expect(decodeText(Buffer.from(text))).toBe(text));
 
+  it('keeps a replacement character that the file really has', () =>
+    expect(decodeText(Buffer.from('Zo\uFFFD'))).toBe('Zo\uFFFD'));
+
   it.each([
     ['Windows-1252', Buffer.from('ab\ncé', 'latin1'), { line: 2, column: 2 }],
     ['UTF-16 without a byte order mark', Buffer.from('ab', 'utf16le'), { line: 1, column: 2 }],

@@ -1,17 +1,29 @@
 import { type ChangeEvent, useEffect, useRef, useState } from 'react';
-import { Button, ButtonRow, Dialog, describeDownload, downloadText, Status, useToast } from '#/web/ui';
-import { formatImportResult } from './import-result';
-import { MAX_CHARACTERS } from './limits';
+import { Button, ButtonRow, ConfirmButton, describeDownload, downloadText, Status, useToast } from '#/web/ui';
+import { formatImportResult, type ImportResult } from './import-result';
+import { MAX_FILE_BYTES, TOO_LARGE_REASON } from './limits';
 import styles from './ProgressPanel.module.css';
 import { downloadProgress, PROGRESS_FILE, ProgressWarning } from './ProgressWarning';
 import { getProgressStore, useHasRemovedWork, useProgressNotice } from './use-progress';
 
 const REMOVED_WORK_FILE = 'faultline-removed-features.txt';
 
+/** @throws If the file, or the code that decodes it, can't be read. */
+async function importProgressFile(file: File): Promise<ImportResult> {
+  if (file.size > MAX_FILE_BYTES) return { ok: false, reason: TOO_LARGE_REASON };
+  const { decodeText } = await import('#/engine/text-input/decode-text');
+  const decoded = decodeText(new Uint8Array(await file.arrayBuffer()));
+  if (typeof decoded === 'string') return getProgressStore().importJson(decoded);
+  const { reason, line, column } = decoded;
+  return {
+    ok: false,
+    reason: `${reason} See line ${line}, column ${column}. Save it as UTF-8, and open it again.`,
+  };
+}
+
 /** Lets the learner export, import or delete their progress. */
 export function ProgressPanel() {
   const [status, setStatus] = useState('');
-  const [isConfirming, setIsConfirming] = useState(false);
   const notice = useProgressNotice();
   const hasRemovedWork = useHasRemovedWork();
   const fileInput = useRef<HTMLInputElement>(null);
@@ -41,9 +53,7 @@ export function ProgressPanel() {
     if (!file) return;
     event.target.value = '';
     try {
-      // A character takes at most three bytes, so the parser still rejects a file that is cut off here.
-      const text = await file.slice(0, 3 * (MAX_CHARACTERS + 2)).text();
-      setStatus(formatImportResult(await getProgressStore().importJson(text), file.name));
+      setStatus(formatImportResult(await importProgressFile(file), file.name));
     } catch {
       setStatus(`Nothing was changed. The browser could not read ${file.name}.`);
     }
@@ -51,7 +61,6 @@ export function ProgressPanel() {
 
   function deleteProgress(): void {
     getProgressStore().reset();
-    setIsConfirming(false);
     setStatus('Your progress was deleted from this browser.');
   }
 
@@ -71,9 +80,17 @@ export function ProgressPanel() {
             Download work from removed features
           </Button>
         )}
-        <Button variant="quiet" onClick={() => setIsConfirming(true)}>
-          Delete it all
-        </Button>
+        <ConfirmButton
+          label="Delete it all"
+          question="Delete your progress?"
+          cancelLabel="Keep it"
+          confirmLabel="Delete my progress"
+          onConfirm={deleteProgress}
+        >
+          This deletes all that Faultline keeps in this browser: your answers, puzzles, review schedule and
+          checklist, your systems, drawings and other saved work, and your name and settings. It can’t be
+          undone. If you may want it back, save your progress as a file first.
+        </ConfirmButton>
       </ButtonRow>
       <input
         ref={fileInput}
@@ -84,25 +101,6 @@ export function ProgressPanel() {
         onChange={(event) => void importFile(event)}
       />
       <Status className={styles.status}>{status}</Status>
-      <Dialog
-        open={isConfirming}
-        onClose={() => setIsConfirming(false)}
-        title="Delete your progress?"
-        actions={
-          <>
-            <Button onClick={() => setIsConfirming(false)}>Keep it</Button>
-            <Button variant="primary" onClick={deleteProgress}>
-              Delete my progress
-            </Button>
-          </>
-        }
-      >
-        <p>
-          This deletes all that Faultline keeps in this browser: your answers, puzzles, review schedule and
-          checklist, your systems, drawings and other saved work, and your name and settings. It can’t be
-          undone. If you may want it back, save your progress as a file first.
-        </p>
-      </Dialog>
     </section>
   );
 }

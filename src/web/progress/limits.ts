@@ -15,6 +15,11 @@ export const MAX_KEYS = 2_000;
 /** Maximum length of serialized progress: twice the usual browser quota per origin. */
 export const MAX_CHARACTERS = 10_000_000;
 
+/** A character takes at most three bytes, and so does a byte order mark. */
+export const MAX_FILE_BYTES = 3 * (MAX_CHARACTERS + 1);
+
+export const TOO_LARGE_REASON = 'It is too large to be progress from Faultline.';
+
 /** Maps a record's values. Returns the same record if nothing changed, to avoid re-renders. */
 export function mapValuesStable<T>(
   record: Readonly<Record<string, T>>,

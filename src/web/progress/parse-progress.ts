@@ -14,7 +14,7 @@ import {
   mergeDrills,
 } from './drill-progress';
 import { type ExerciseProgress, emptyExerciseProgress, mergeExercises } from './exercise-progress';
-import { isRunTooLong, MAX_CHARACTERS, MAX_KEYS, trimRun } from './limits';
+import { isRunTooLong, MAX_CHARACTERS, MAX_KEYS, TOO_LARGE_REASON, trimRun } from './limits';
 import { mergePracticeAnswers } from './merge-progress';
 import {
   emptyLessonProgress,
@@ -403,7 +403,7 @@ function parseFields(value: JsonObject, maxKeys: number): ParseResult {
 
 /** Parses serialized progress. Never throws. */
 export function parseProgress(text: string, maxKeys = MAX_KEYS): ParseResult {
-  if (text.length > MAX_CHARACTERS) return reject('It is too large to be progress from Faultline.');
+  if (text.length > MAX_CHARACTERS) return reject(TOO_LARGE_REASON);
   let value: unknown;
   try {
     value = JSON.parse(text);

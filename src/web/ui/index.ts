@@ -34,6 +34,7 @@ export { type ThemeChoice, ThemeSwitch } from './fields/ThemeSwitch';
 export { useRangeDrag } from './fields/use-range-drag';
 export * from './icons';
 export { confirmLeave, useLeaveWarning } from './leave-warning';
+export { ConfirmButton } from './overlays/ConfirmButton';
 export { Dialog } from './overlays/Dialog';
 export {
   Menu,

@@ -80,11 +80,11 @@ describe('progress', () => {
   const isFinished = (slug: string) => getProgress().lessons[slug]?.isDone === true;
 
   /** As in a browser, choosing the file that the input already holds is no change. */
-  function chooseFile(text: string, name = 'mine.json'): void {
+  function chooseFile(content: BlobPart, name = 'mine.json'): void {
     const input = getElement<HTMLInputElement>('input[type=file]');
     if (input.value === name) return;
     Object.defineProperties(input, {
-      files: { value: [new File([text], name)], configurable: true },
+      files: { value: [new File([content], name)], configurable: true },
       value: { value: name, writable: true, configurable: true },
     });
     act(() => void input.dispatchEvent(new Event('change', { bubbles: true })));
@@ -126,9 +126,23 @@ describe('progress', () => {
       .toContain('elect();');
   });
 
+  test('is imported from UTF-16 with a byte order mark, but not from Windows-1252', async () => {
+    const file = JSON.stringify({ version: 11, names: [{ value: 'Zoë Müller', chosenAtMs: 1 }] });
+    await openSite('/about/');
+    finishLesson('cap');
+    const before = getProgress();
+    chooseFile(new Uint8Array(Buffer.from(file, 'latin1')));
+    await expect
+      .poll(() => getElement('footer').textContent)
+      .toContain(`not valid UTF-8. See line 1, column ${file.indexOf('ë') + 1}.`);
+    expect(getProgress()).toBe(before);
+    chooseFile(new Uint8Array(Buffer.from(`\uFEFF${file}`, 'utf16le')));
+    await expect.poll(() => getProgress().names).toMatchObject([{ value: 'Zoë Müller' }]);
+  });
+
   test('says that a file could not be read', async () => {
     await openSite('/about/');
-    vi.spyOn(Blob.prototype, 'text').mockRejectedValue(new Error('The file has gone.'));
+    vi.spyOn(Blob.prototype, 'arrayBuffer').mockRejectedValue(new Error('The file has gone.'));
     chooseFile('{}');
     await expect.poll(() => getElement('footer').textContent).toContain('could not read mine.json');
   });
