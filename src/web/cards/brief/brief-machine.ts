@@ -18,19 +18,12 @@ interface BriefContext {
 
 type BriefEvent =
   | { readonly type: 'attack'; readonly isSolution: boolean }
-  | { readonly type: 'edit'; readonly undoStack: readonly string[] }
+  | { readonly type: 'edit' | 'reset'; readonly undoStack: readonly string[] }
   | { readonly type: 'watch'; readonly design: string; readonly attack: Attack }
   | { readonly type: 'hint'; readonly number: number }
   | { readonly type: 'wrong answer'; readonly index: number }
   | {
-      readonly type:
-        | 'open tray'
-        | 'reset'
-        | 'toggle map'
-        | 'ask'
-        | 'right answer'
-        | 'attack by hand'
-        | 'back';
+      readonly type: 'open tray' | 'toggle map' | 'ask' | 'right answer' | 'attack by hand' | 'back';
     };
 
 const INITIAL_CONTEXT: BriefContext = {
@@ -75,7 +68,10 @@ export const briefMachine = setup({
     },
     hint: { target: '.editing', actions: assign(({ event }) => ({ hintNumber: event.number })) },
     'open tray': { target: '.editing', actions: assign({ isSolution: false }) },
-    reset: { target: '.watching', actions: assign(INITIAL_CONTEXT) },
+    reset: {
+      target: '.watching',
+      actions: assign(({ event: { undoStack } }) => ({ ...INITIAL_CONTEXT, undoStack })),
+    },
   },
   states: {
     editing: {},

@@ -71,10 +71,15 @@ test('shows the last hint again before the next, keeps it during an edit, and co
   expect([showHint(), showHint(), showHint(), brief.current.saved.hints]).toEqual([1, 2, 1, 2]);
   expect(brief.run(({ editor }) => editor.remove(getCard('save'))).hintNumber).toBe(1);
   expect(brief.run((state) => state.startAttack()).hintNumber).toBeNull();
-  expect(brief.run((state) => state.reset())).toMatchObject({
-    saved: { moves: [], hints: 2 },
-    undoStack: [],
-  });
+  expect(brief.run((state) => state.reset())).toMatchObject({ saved: { moves: [], hints: 2 } });
+});
+
+test('brings the learner’s design back with Undo after Reset', () => {
+  const brief = open({});
+  const { design } = brief.run(({ editor }) => editor.remove(getCard('save')));
+  expect(design).not.toBe(START);
+  expect(brief.run((state) => state.reset()).design).toBe(START);
+  expect(brief.run((state) => state.undo()).design).toBe(design);
 });
 
 test('opens a damaged design as the starting one, and says so', () => {

@@ -98,7 +98,7 @@ export function useBrief({ loaded, saved, onChange, startsWithSolution = false }
     },
     reset() {
       editor.clear();
-      send({ type: 'reset' });
+      send({ type: 'reset', undoStack: saved.moves.length > 0 ? [...undoStack, ownDesign] : undoStack });
       onChange({ ...saved, moves: [] });
     },
     startAttack() {
