@@ -35,8 +35,8 @@ test('lists the lessons in order, and marks the essentials', async ({ page, axe 
   expect(await essentialTiles.getByRole('link').evaluateAll(readSlugs)).toEqual(essentialSlugs);
 });
 
-test('keeps the anchors of earlier releases', async ({ page }) => {
-  for (const id of ['more-topics', 'essentials', 'semester', 'five-topics', 'part-4']) {
+test('opens at the anchor of a section', async ({ page }) => {
+  for (const id of ['essentials', 'semester', 'part-4']) {
     await page.goto(`course/#${id}`);
     await expect(page.locator(`#${id}`)).toBeInViewport();
   }

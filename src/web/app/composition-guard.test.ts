@@ -10,7 +10,7 @@ it.each([
   ['input', { key: 'ArrowDown', isComposing: true }, { isHandled: false, hasDefault: true }],
   ['textarea', { key: 'Escape', isComposing: true }, { isHandled: false, hasDefault: false }],
   ['input', { key: 'Enter', keyCode: 13 }, { isHandled: true, hasDefault: true }],
-  ['div', { key: 'Enter', isComposing: true }, { isHandled: true, hasDefault: true }],
+  ['textarea', { key: 'Enter', isComposing: true }, { isHandled: false, hasDefault: true }],
 ])('in <%s>, treats %o as %o', (tag, init, expected) => {
   const field = document.body.appendChild(document.createElement(tag));
   const listener = vi.fn();

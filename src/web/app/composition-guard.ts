@@ -8,11 +8,9 @@ const INPUT_METHOD_KEY_CODE = 229;
 export function installCompositionGuard(): void {
   function handleKeyDown(event: KeyboardEvent): void {
     if (!event.isComposing && event.keyCode !== INPUT_METHOD_KEY_CODE) return;
-    const field = event.target as Element;
-    // The code editor follows compositions itself.
-    if (!field.matches('input, textarea')) return;
     event.stopImmediatePropagation();
-    if (event.key === 'Escape' || (event.key === 'Enter' && field.matches('input'))) event.preventDefault();
+    if (event.key === 'Escape' || (event.key === 'Enter' && event.target instanceof HTMLInputElement))
+      event.preventDefault();
   }
   addEventListener('keydown', handleKeyDown, { capture: true });
 }

@@ -25,8 +25,8 @@ it('shows an error with recovery actions, and renders the next page normally', (
   const buttons = [...container.querySelectorAll('main button')].map((button) => button.textContent);
   expect(buttons).toEqual(['Reload the page', 'Download your progress']);
   expect(container.querySelector('header a')).not.toBeNull();
-  rerender(<App page={createPage('chaos/', <h1>Chaos</h1>)} />);
-  expect(getMainText()).toBe('Chaos');
+  rerender(<App page={createPage('about/', <h1>About</h1>)} />);
+  expect(getMainText()).toBe('About');
 });
 
 it('blames the file, and not the app, for a failed import in any wording', () => {

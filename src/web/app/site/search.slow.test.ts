@@ -8,8 +8,8 @@ import { PUZZLES_PATH } from '#/web/router/route';
 import { loadPage } from '../load-page';
 import { listPaths } from '../prerender';
 
-/** The home page, embeds, later screens of a sequence, and pages that only a link with a fragment or from an old release leads to. */
-const UNLISTED = /^$|^(embed|picture|assignment|exercises|chaos|design)\/|^(tour|incidents)\/./;
+/** The home page, embeds, later screens of a sequence, and pages that only a link with a fragment leads to. */
+const UNLISTED = /^$|^(embed|picture|assignment)\/|^(tour|incidents)\/./;
 
 /** Reads the titles of lessons and puzzles from their lists, because loading them all takes minutes. */
 async function describePage(path: string) {

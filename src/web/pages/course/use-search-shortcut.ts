@@ -3,7 +3,7 @@ import { getShortcutKey, isSlashKey } from '#/web/ui';
 
 /** Elements that use typed characters themselves. Menus and selects jump to an item. */
 const TYPING_TARGETS =
-  'input:not([type=range], [type=radio], [type=checkbox]), textarea, select, [contenteditable], [role=menu]';
+  'input:not([type=range], [type=radio], [type=checkbox]), textarea, select, [role=menu]';
 
 /** Calls `onPress` when the user presses `/`, Ctrl+K or ⌘K, unless they are typing. */
 export function useSearchShortcut(onPress: () => void): void {
@@ -12,8 +12,7 @@ export function useSearchShortcut(onPress: () => void): void {
     const hasModifier = event.metaKey || (event.ctrlKey && !event.altKey);
     const isShortcut = hasModifier ? getShortcutKey(event) === 'k' && !event.shiftKey : isSlashKey(event);
     if (!isShortcut) return;
-    // The code editor is in a shadow root, which `event.target` doesn't reveal.
-    const [target] = event.composedPath();
+    const { target } = event;
     if (target instanceof Element && target.closest(TYPING_TARGETS)) return;
     // Keeps the slash out of the search field, and Firefox's Quick Find closed.
     event.preventDefault();

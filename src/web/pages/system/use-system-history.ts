@@ -7,8 +7,7 @@ import { getShortcutKey } from '#/web/ui/shortcut-key';
 import { type Direction, emptyHistory, saveEdit, saveStep } from './system-history';
 
 /** A text field has an undo of its own, and a dialog hides the system. */
-const KEEPS_ITS_KEYS =
-  'dialog, textarea, [contenteditable], input:not([type=checkbox], [type=radio], [type=range])';
+const KEEPS_ITS_KEYS = 'dialog, textarea, input:not([type=checkbox], [type=radio], [type=range])';
 
 function getDirection(event: KeyboardEvent): Direction | null {
   if (event.defaultPrevented || event.altKey || !(event.ctrlKey || event.metaKey)) return null;
