@@ -91,7 +91,7 @@ test('shows a returning visitor where they stopped and the demo, from the first 
   await expect(startLink(page)).toBeHidden();
   await expect(topicList(page)).toBeInViewport({ ratio: 1 });
   await continueLink.click();
-  await expect(page).toHaveURL(/learn\/neither\/$/);
+  await expect(page).toHaveURL(/learn\/neither\/#/);
 });
 
 test('shows the first-visit page without JavaScript', async ({ browser, baseURL }) => {

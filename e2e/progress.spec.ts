@@ -64,16 +64,17 @@ test('starts a quiz and then its lesson again, and keeps the first answer', asyn
   const steps = page.getByRole('navigation', { name: 'Questions', exact: true });
   await button(steps, 'Result').click();
   await button(page, 'Restart the questions').click();
+  await button(page, 'Clear my answers').click();
   await button(steps, 'Result').click();
   await expect(page.getByText('You have finished this lesson.')).toBeVisible();
 
   await button(page, 'Start this lesson again').click();
   await button(page, 'Start again').click();
   await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
-  await expect(page.getByText('You have finished this lesson.')).toHaveCount(0);
+  await expect(page.getByText('You have finished this lesson.')).toBeVisible();
   const saved = await page.evaluate(() => JSON.parse(localStorage.getItem('faultline.progress.11') ?? '{}'));
   expect(saved.lessons).toMatchObject({
-    neither: { isDone: false, isIntroTouched: false, firstAnswers: { 'slow-request': attempt } },
+    neither: { isDone: true, isIntroTouched: false, firstAnswers: { 'slow-request': attempt } },
     cap: { isDone: true },
   });
 });

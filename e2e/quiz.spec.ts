@@ -26,6 +26,12 @@ for (const size of [
     await goToNextStep(page, pointerDriver(page));
     await expect(page.getByRole('region', { name: /^Question 2 of \d: / })).toBeFocused();
     await expect(quizPanel(page).locator('[data-option]').last()).toBeInViewport({ ratio: 0.99 });
+    // The sticky header could cover it within the viewport.
+    const [header, skip] = [
+      await getBox(page.getByRole('banner')),
+      await getBox(button(page, 'Skip this question')),
+    ];
+    expect(skip.y).toBeGreaterThanOrEqual(header.y + header.height - 1);
   });
 }
 
@@ -77,14 +83,14 @@ test('wins survive a reload', async ({ page }) => {
     await expect(await revealPuzzle(page, id)).toHaveAttribute('data-tone', 'success');
 });
 
-test('a miss survives a reload, and still leads to its twin', async ({ page }) => {
+test('a miss survives a reload, and its dot leads to its retry', async ({ page }) => {
   await openLesson(page, 'neither');
   await answerIncorrectly(page, pointerDriver(page));
   await page.reload();
   await waitForPage(page);
   await button(page, /^Question 1: /).click();
-  await expect(quizPanel(page)).toHaveAttribute('data-tone', 'failure');
-  await answerCorrectly(page, pointerDriver(page));
+  await quizPanel(page).locator('[data-option=three]').click();
+  await expect(button(page, /^Question 1: .*Right on a later try$/)).toBeVisible();
 });
 
 test('the fix shows without the quiz, and prints with the questions and the takeaways', async ({ page }) => {

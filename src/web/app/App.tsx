@@ -2,6 +2,7 @@
 
 import { useEffect, useLayoutEffect, useMemo } from 'react';
 import { cacheLesson } from '#/web/pages/lesson/lesson-download';
+import { useLessonCompletion } from '#/web/pages/lesson/use-lesson-completion';
 import { usePersistenceRequest } from '#/web/progress/SaveFileOffer';
 import { useDeletionCount } from '#/web/progress/use-progress';
 import { RouteContext, type RouteContextValue } from '#/web/router';
@@ -30,6 +31,7 @@ export function App({ page, navigate = noop, onRendered }: Props) {
   useSavedTheme();
   useSavedSpeed();
   usePersistenceRequest();
+  useLessonCompletion();
   useLayoutEffect(() => {
     document.title = page.title;
     onRendered?.();

@@ -11,6 +11,7 @@ export {
   getName,
   getPuzzleMark,
   getPuzzleProgress,
+  hasFinishedLesson,
   hasStartedCourse,
   type LessonStatus,
   listEarlierNames,

@@ -20,7 +20,7 @@ const finish = (tab: ProgressStore, slug: string, option: string) =>
     isDone: true,
   }));
 
-it('restarts one lesson in every tab, and leaves the others alone', async () => {
+it('restarts one lesson in every tab, keeps it finished, and leaves the others alone', async () => {
   const browser = new FakeBrowser();
   const [a, b] = [await browser.open(), await browser.open()];
   for (const slug of ['cap', 'raft']) finish(a, slug, 'wrong');
@@ -29,7 +29,8 @@ it('restarts one lesson in every tab, and leaves the others alone', async () => 
   a.update('cap', restartLesson);
   await deliverAllEvents([a, b]);
   for (const tab of [a, b, await browser.open()]) {
-    expect(getLessonStatus(tab.getLesson('cap'))).toBe('new');
+    expect(tab.getLesson('cap').questions).toEqual({});
+    expect(getLessonStatus(tab.getLesson('cap'))).toBe('done');
     expect(tab.getLesson('cap').finishedOn).toBe(raft.finishedOn);
     expect(tab.getLesson('raft')).toEqual(raft);
   }

@@ -5,7 +5,7 @@
   const currentScript = document.currentScript;
   const root = document.documentElement;
   // Matches saved progress in which any lesson has been started.
-  const STARTED_PATTERN = /"(isIntroTouched|isDone)":true|"questions":\{"/;
+  const STARTED_PATTERN = /"(isIntroTouched|isDone)":true|"finishedOn":"|"questions":\{"/;
   const THEME_PATTERN = /"theme":\{"value":"(\w+)"/;
   let theme = null;
   try {

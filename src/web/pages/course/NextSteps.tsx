@@ -19,6 +19,7 @@ import { hrefTo, useRouteContext } from '#/web/router';
 import { ArrowRightIcon, ButtonLink, cx } from '#/web/ui';
 import { findLessonToContinue } from './course-outline';
 import { listEssentialResults } from './essential-results';
+import { getResumePath } from './get-resume-path';
 import styles from './NextSteps.module.css';
 import { getLessonDrawing, Thumbnail } from './Thumbnail';
 
@@ -52,7 +53,7 @@ function describeNextStep(progress: Progress) {
   const { slug, number, term, title } = lesson;
   const { reason, action } = describeStart(slug, progress);
   const kicker = `Lesson ${number} of ${lessons.length}, ${reason}`;
-  return { to: `/learn/${slug}/`, slug, kicker, title: term, detail: title, action };
+  return { to: getResumePath(progress, slug), slug, kicker, title: term, detail: title, action };
 }
 
 function describeReview(plan: ReviewPlan | null): string {

@@ -19,6 +19,7 @@ import {
   emptyProgress,
   getLessonProgress,
   getLessonStatus,
+  hasFinishedLesson,
   SaveFileOffer,
   useAllProgress,
 } from '#/web/progress';
@@ -27,7 +28,8 @@ import { sitePages } from '#/web/router/site-pages';
 import { CheckIcon, ChevronRightIcon, cx } from '#/web/ui';
 import { useLesson } from './LessonContext';
 import styles from './LessonEnd.module.css';
-import { type LessonTask, useLessonTasks } from './quiz/use-lesson-tasks';
+import { isPuzzleDone } from './lesson-tasks';
+import { useIsQuizDone } from './quiz/use-standings';
 
 const FINAL_TEST_URL = '/course/summary/';
 
@@ -110,12 +112,10 @@ function findNextStep(lesson: ListedLesson, path: CoursePath): NextStep {
 
 /** While the quiz above it is open, it is plain, or it would look like the quiz's own way on. */
 function NextCard({ to, kicker, title, teaser }: NextStep) {
-  const lesson = useLesson();
-  const isQuizOpen = useLessonTasks(lesson.slug, lesson).some(
-    ({ kind, isLeftToDo }) => kind === 'question' && isLeftToDo,
-  );
+  const { slug, data } = useLesson();
+  const isQuizDone = useIsQuizDone(slug, data.quiz);
   return (
-    <Link to={to} rel="next" className={cx(styles.next, isQuizOpen && styles.plain)}>
+    <Link to={to} rel="next" className={cx(styles.next, !isQuizDone && styles.plain)}>
       <span>
         <small>{kicker}</small> <b>{title}</b> {teaser && <span className={styles.teaser}>{teaser}</span>}
       </span>
@@ -142,9 +142,12 @@ function PathSwitch({ path }: { path: CoursePath }) {
 
 /** Reading is enough to get here, so it counts nothing against the reader. The outline shows what has no tick. */
 function LessonStatus({ isDone }: { isDone: boolean }) {
-  const lesson = useLesson();
-  const tasks = useLessonTasks(lesson.slug, lesson);
-  if (isDone) {
+  const { slug, data, puzzles } = useLesson();
+  const progress = useAllProgress() ?? emptyProgress;
+  const isQuizDone = useIsQuizDone(slug, data.quiz);
+  const arePuzzlesDone = puzzles.every(({ puzzle }) => isPuzzleDone(progress, slug, puzzle));
+  // The finish is saved a moment after the last task.
+  if (isDone || (arePuzzlesDone && isQuizDone)) {
     return (
       <p className={cx(styles.status, styles.finished)}>
         <CheckIcon size={32} />
@@ -152,8 +155,7 @@ function LessonStatus({ isDone }: { isDone: boolean }) {
       </p>
     );
   }
-  const hasLeft = (kind: LessonTask['kind']) => tasks.some((task) => task.isLeftToDo && task.kind === kind);
-  const left = [hasLeft('puzzle') && 'its puzzles', hasLeft('question') && 'its quiz'];
+  const left = [!arePuzzlesDone && 'its puzzles', !isQuizDone && 'its quiz'];
   return (
     <p className={cx('supplemental', styles.status)}>
       {`To complete this lesson, finish ${left.filter(Boolean).join(' and ')} at any time.`}
@@ -163,7 +165,7 @@ function LessonStatus({ isDone }: { isDone: boolean }) {
 
 export function LessonEnd({ frontMatter }: { frontMatter: ListedLesson }) {
   const progress = useAllProgress() ?? emptyProgress;
-  const { isDone } = getLessonProgress(progress, frontMatter.slug);
+  const isDone = hasFinishedLesson(progress, frontMatter.slug);
   const topic = getTopic(frontMatter);
   const path = getChosenPath(progress) ?? 'everything';
   const doPathsPart =

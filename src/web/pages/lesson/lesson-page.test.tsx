@@ -74,14 +74,6 @@ describe('lesson page', () => {
   });
 });
 
-function finishQuiz(): void {
-  const finished = { mark: 'unaided', aidedOn: null } as const;
-  getProgressStore().update('neither', (before) => ({
-    ...before,
-    credits: Object.fromEntries(neitherLesson.quiz.map(({ id }) => [id, finished])),
-  }));
-}
-
 describe('puzzles', () => {
   const ids = prepared.puzzles.map(({ puzzle }) => puzzle.id);
   const solve = (id = '') =>
@@ -92,22 +84,6 @@ describe('puzzles', () => {
         { isWin: () => true, isUnaided: () => true },
       ),
     );
-
-  it('finishes the lesson at the win of its last puzzle', async () => {
-    finishQuiz();
-    for (const id of ids.slice(1)) solve(id);
-    await open(<Quiz key="quiz" />);
-    expect(getProgress().isDone).toBe(false);
-    solve(ids[0]);
-    expect(getProgress()).toMatchObject({ isDone: true });
-  });
-
-  it('finishes a lesson whose last puzzle was solved on another page', async () => {
-    finishQuiz();
-    for (const id of ids) solve(id);
-    await open();
-    expect(getProgress().isDone).toBe(true);
-  });
 
   it('says under the quiz what gives the lesson its tick, without counting what is left', async () => {
     await open(<LessonEnd key="end" frontMatter={lessons[0] as ListedLesson} />);
@@ -132,6 +108,7 @@ describe('Quiz', () => {
   function restart(): void {
     press('Result');
     press('Restart the questions');
+    press('Clear my answers');
   }
 
   async function openQuiz(): Promise<void> {
@@ -189,6 +166,28 @@ describe('Quiz', () => {
     press('Result');
     press('Retry the 1 I missed');
     expect(document.activeElement?.getAttribute('aria-label')).toMatch(/^Question 1 of \d, again/);
+  });
+
+  it('opens the retry from a missed question’s dot, where a right answer counts, and then leads on', async () => {
+    await openQuiz();
+    choose('zero');
+    press(/^Question 2/);
+    press(/^Question 1/);
+    expect(document.activeElement?.getAttribute('aria-label')).toMatch(/^Question 1 of \d, again/);
+    choose('three');
+    expect(getButton(/^Question 1/).getAttribute('aria-label')).toMatch(/Right on a later try$/);
+    press('Next question');
+    expect(getStepId()).toBe(neitherLesson.quiz[1]?.id);
+  });
+
+  it('asks before it restarts the questions', async () => {
+    await openQuiz();
+    choose('one');
+    const before = getProgress();
+    for (const name of ['Result', 'Restart the questions', 'Keep my answers']) press(name);
+    expect(getProgress()).toBe(before);
+    restart();
+    expect(getProgress().questions).toEqual({});
   });
 
   it('shows a question’s mark only once its run has ended', async () => {

@@ -1,5 +1,5 @@
 import { lessons } from 'virtual:lessons';
-import type { Progress } from '#/web/progress';
-import { wasFinished } from './practice-answers';
+import { hasFinishedLesson, type Progress } from '#/web/progress';
 
-export const listFinished = (progress: Progress) => lessons.filter(({ slug }) => wasFinished(progress, slug));
+export const listFinished = (progress: Progress) =>
+  lessons.filter(({ slug }) => hasFinishedLesson(progress, slug));

@@ -51,12 +51,6 @@ export const listMissedCardIds = (progress: Progress, slug: string): string[] =>
   ...listPracticeAnswers(progress, slug).flatMap(({ cardId, isCorrect }) => (isCorrect ? [] : cardId)),
 ];
 
-/** Returns true if a lesson was ever finished, also before a restart. */
-export function wasFinished(progress: Progress, slug: string): boolean {
-  const { isDone, finishedOn } = getLessonProgress(progress, slug);
-  return isDone || finishedOn !== null;
-}
-
 export const listTestAnswers = (progress: Progress, slug: string) =>
   listPracticeAnswers(progress, slug).filter(({ mode }) => mode === 'final-test');
 

@@ -2,18 +2,12 @@
 
 import { findCurrent } from '#/course/grading/successors';
 import { getIncidentCard, listIncidentAnswers } from '#/web/pages/incidents/incident-answers';
-import { getLessonProgress, type Progress } from '#/web/progress';
+import { getLessonProgress, hasFinishedLesson, type Progress } from '#/web/progress';
 import type { FirstAttemptResult } from '#/web/progress/answer';
 import { shuffle } from '#/web/question/shuffle';
 import { incidents } from '../../../../lessons/incidents';
 import { findResult } from './lesson-score';
-import {
-  type Card,
-  getCardKey,
-  listMissedCardIds,
-  listPracticeAnswers,
-  wasFinished,
-} from './practice-answers';
+import { type Card, getCardKey, listMissedCardIds, listPracticeAnswers } from './practice-answers';
 import { type Candidate, getLastSeenMs, NEVER_SEEN, type QuestionPool } from './question-pool';
 import { countReviewsLeft, getSchedule, MAX_REVIEWS_PER_DAY, toDay } from './review-schedule';
 
@@ -118,7 +112,7 @@ function listCardIds({ slug, candidates }: QuestionPool, progress: Progress): st
   const questions = candidates.map(({ question }) => question);
   return [...answeredIds].filter((id) => {
     const question = findCurrent(questions, id);
-    if (!wasFinished(progress, slug)) return question && missedIds.has(id);
+    if (!hasFinishedLesson(progress, slug)) return question && missedIds.has(id);
     return !question || missedIds.has(id) || REVIEWED_KINDS.has(question.kind);
   });
 }
@@ -144,7 +138,7 @@ function rankCandidates({ slug, cardId, pool, isMissed }: ScheduledCard, progres
   const ownId =
     (isMissed && sorted.find(({ question }) => question.id === lastId)?.originalId) || toCurrentId(cardId);
   const canStandIn = ({ source, question }: Candidate) =>
-    source === 'quiz' && REVIEWED_KINDS.has(question.kind) && wasFinished(progress, slug);
+    source === 'quiz' && REVIEWED_KINDS.has(question.kind) && hasFinishedLesson(progress, slug);
 
   function getRank(candidate: Candidate): number {
     const isUnseen = getLastSeenMs(slug, candidate, progress) === NEVER_SEEN;

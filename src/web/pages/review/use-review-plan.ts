@@ -1,7 +1,7 @@
 import { lessons } from 'virtual:lessons';
 import { useEffect, useState } from 'react';
-import type { Progress } from '#/web/progress';
-import { INCIDENT_SLUG, listMissedCardIds, listPracticeAnswers, wasFinished } from './practice-answers';
+import { hasFinishedLesson, type Progress } from '#/web/progress';
+import { INCIDENT_SLUG, listMissedCardIds, listPracticeAnswers } from './practice-answers';
 import type { Review } from './select-questions';
 
 export interface ReviewPlan extends Review {
@@ -13,7 +13,7 @@ export interface ReviewPlan extends Review {
 async function loadPlan(progress: Progress): Promise<ReviewPlan> {
   const slugs = lessons
     .map(({ slug }) => slug)
-    .filter((slug) => wasFinished(progress, slug) || listMissedCardIds(progress, slug).length > 0);
+    .filter((slug) => hasFinishedLesson(progress, slug) || listMissedCardIds(progress, slug).length > 0);
   const hasCards = slugs.length > 0 || listPracticeAnswers(progress, INCIDENT_SLUG).length > 0;
   const modules =
     hasCards && (await Promise.all([import('./load-pools'), import('./select-questions')]).catch(() => null));

@@ -1,7 +1,7 @@
 /** Shows a lesson's sections, what is done, where the reader is, and how long is left. */
 
 import { useEffect, useMemo, useRef } from 'react';
-import { getProgressStore, useLessonProgress, useSetting } from '#/web/progress/use-progress';
+import { getProgressStore, useLessonStatus, useSetting } from '#/web/progress/use-progress';
 import { CheckIcon, ChevronDownIcon, cx, VisuallyHidden } from '#/web/ui';
 import { useLesson } from '../LessonContext';
 import type { LessonMinutes } from '../lesson-module';
@@ -29,7 +29,7 @@ interface OutlineProps {
  */
 export function Outline({ entries, minutes }: OutlineProps) {
   const { slug, data } = useLesson();
-  const progress = useLessonProgress(slug);
+  const isFinished = useLessonStatus(slug) === 'done';
   const isFolded = useSetting('outline') === 'folded';
   const listRef = useRef<HTMLOListElement>(null);
   const position = useReadingPosition(useMemo(() => entries.map(({ anchor }) => anchor), [entries]));
@@ -49,7 +49,7 @@ export function Outline({ entries, minutes }: OutlineProps) {
       data-part="outline"
     >
       <p className={styles.status}>
-        <b>Outline</b> <span>{progress.isDone ? 'Finished' : timeLeft}</span>
+        <b>Outline</b> <span>{isFinished ? 'Finished' : timeLeft}</span>
         <button type="button" className={styles.open} aria-label="Show the outline" popoverTarget={LIST_ID}>
           <ChevronDownIcon size={16} />
         </button>

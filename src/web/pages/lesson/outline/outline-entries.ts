@@ -3,11 +3,12 @@
 import type { ReactNode } from 'react';
 import { MINUTES_PER_QUESTION } from '#/course/list-questions';
 import { hasWonPlayground } from '#/course/puzzles/playground-keys';
-import { getPuzzleProgress } from '#/web/progress/progress';
-import { useAllProgress, useLessonProgress } from '#/web/progress/use-progress';
+import { emptyProgress, getPuzzleProgress } from '#/web/progress/progress';
+import { useAllProgress } from '#/web/progress/use-progress';
 import { useLesson } from '../LessonContext';
 import type { LessonMinutes } from '../lesson-module';
-import { useLessonTasks } from '../quiz/use-lesson-tasks';
+import { isPuzzleDone } from '../lesson-tasks';
+import { useIsQuizDone } from '../quiz/use-standings';
 import type { ReadingPosition } from './use-reading-position';
 
 export interface OutlineLink {
@@ -28,28 +29,30 @@ export type EntryStatus = 'text' | 'open' | 'done';
 
 export function useEntryStatuses(entries: readonly OutlineEntry[]): EntryStatus[] {
   const lesson = useLesson();
-  const tasks = useLessonTasks(lesson.slug, lesson);
-  // A finished lesson keeps its ticks, also if it has gained a puzzle since.
-  const left = useLessonProgress(lesson.slug).isDone ? [] : tasks.filter(({ isLeftToDo }) => isLeftToDo);
-  const progress = useAllProgress();
-  const isWon = (key: string) => Boolean(progress && getPuzzleProgress(progress, key).best);
+  const isQuizDone = useIsQuizDone(lesson.slug, lesson.data.quiz);
+  const progress = useAllProgress() ?? emptyProgress;
+  const isWon = (key: string) => Boolean(getPuzzleProgress(progress, key).best);
   const toStatus = (isDone: boolean) => (isDone ? 'done' : 'open');
   function getStatus(entry: OutlineEntry): EntryStatus {
     switch (entry.kind) {
       case 'text':
         return 'text';
       case 'puzzle':
-        return toStatus(!left.some(({ kind, id }) => kind === 'puzzle' && id === entry.id));
+        return toStatus(
+          lesson.puzzles.some(
+            ({ puzzle }) => puzzle.id === entry.id && isPuzzleDone(progress, lesson.slug, puzzle),
+          ),
+        );
       case 'playground':
         return toStatus(
           hasWonPlayground(
             lesson.slug,
             lesson.puzzles.map(({ puzzle }) => puzzle.id),
-            Object.keys(progress?.puzzles ?? {}).filter(isWon),
+            Object.keys(progress.puzzles).filter(isWon),
           ),
         );
       case 'quiz':
-        return toStatus(!left.some(({ kind }) => kind === 'question'));
+        return toStatus(isQuizDone);
     }
   }
   return entries.map(getStatus);

@@ -4,6 +4,7 @@ import { useEffect, useMemo } from 'react';
 import { create } from 'zustand';
 import type { Question } from '#/course/schema/quiz';
 import { useLessonProgress } from '#/web/progress/use-progress';
+import { isQuestionDone } from '../lesson-tasks';
 import type { QuestionStanding } from './quiz-turns';
 
 const useTurns = create<typeof import('./quiz-turns') | null>(() => null);
@@ -29,4 +30,9 @@ export function useStandings(slug: string, quiz: readonly Question[]): readonly 
     () => quiz.map((question) => turns?.getStanding(progress, question) ?? createUntried(question)),
     [turns, progress, quiz],
   );
+}
+
+export function useIsQuizDone(slug: string, quiz: readonly Question[]): boolean {
+  const progress = useLessonProgress(slug);
+  return useStandings(slug, quiz).every((standing) => isQuestionDone(progress, standing));
 }
