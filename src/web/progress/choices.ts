@@ -9,7 +9,7 @@ export interface Choice {
 }
 
 /** `assignment` is the fragment of the last assignment's link, such as `#v=2&title=Week&lessons=cap&end=1`. */
-export type Setting = 'assignment' | 'outline' | 'path' | 'speed' | 'theme';
+export type Setting = 'assignment' | 'outline' | 'path' | 'speed' | 'studentId' | 'theme';
 
 /** Orders choices by time, breaking ties the same way in every tab. */
 const compareByAge = (a: Choice, b: Choice): number =>

@@ -73,6 +73,15 @@ it('checks answers against the key, and goes on after a damaged file', async () 
   expect(rows[3]).toMatch(/^"'=HYPERLINK/);
 });
 
+it('prints and writes a flawless hand-in of 4.0.0 as flawless', async () => {
+  const read = (name: string) => readFileSync(`src/web/pages/releases/v4-0-0-everything/${name}`, 'utf8');
+  const link = /^assignment.*?&puzzles=/m.exec(read('links.txt'))?.[0];
+  const folder = createFolder('flawless', { 'a.json': read('submission.json') });
+  const { stdout } = await runTool(['grade', folder, '--assignment', `${link}lose-one-order&end=1`]);
+  const [, total] = /, (\d+) of \1 points: (\d{2,}) of \2 first answers right/.exec(stdout) ?? [];
+  expect(readFileSync(join(folder, 'grades.csv'), 'utf8')).toContain(`"Everything","${total}","${total}"`);
+});
+
 it('grades only the questions that a link records', async () => {
   const lessons = [assignLesson('outbox', ['relay-order'])];
   const link = encodeAssignment({ title: 'Week 1', lessons, puzzles: [] });
@@ -83,15 +92,15 @@ it('grades only the questions that a link records', async () => {
 it('replays each student’s own cases, and gives nothing for a classmate’s', async () => {
   const drill = { id: 'strongest-model', version: 2, level: 2, count: 2 } as const;
   const ann = JSON.parse(submit('Ann'));
-  const cases = listAssignedCases(drill, { student: 'Ann', title: 'Week 1' }).map((caseId) => ({
+  const cases = listAssignedCases(drill, { title: 'Week 1' }, 'Ann').map((caseId) => ({
     seed: caseId.seed,
     responses: solveCase(generateCase(drill.id, caseId)).accepted,
     hints: 0,
   }));
   const drills = [{ slug: drill.id, version: 2, level: 2, cases }];
   const folder = createFolder('cases', {
-    'a.json': JSON.stringify({ ...ann, drills }),
-    'b.json': JSON.stringify({ ...ann, drills, student: 'Bob' }),
+    'a.json': JSON.stringify({ ...ann, lessons: [], drills }),
+    'b.json': JSON.stringify({ ...ann, lessons: [], drills, student: 'Bob' }),
   });
   const link = '#v=2&title=Week%201&drills=strongest-model-v2-level2-x2&end=1';
   expect((await grade(folder, '--assignment', link)).files).toMatchObject([
@@ -106,7 +115,7 @@ it('prints and writes a file’s date and earlier names', async () => {
     'a.json': JSON.stringify({ ...JSON.parse(submit('Ann')), ...renamed }),
   });
   expect((await runTool(['grade', folder, ...LINK])).stdout).toMatch(
-    /^a\.json: Ann, 2027-01-05 13:45 UTC, 1 of .* Earlier names: “Bob”, “Eve\\nx”\./,
+    /^a\.json: Ann, 2027-01-05 13:45 UTC, 1 of 3 points: 1 of .* Earlier names: “Bob”, “Eve\\nx”\./,
   );
   const [headings, row] = readFileSync(join(folder, 'grades.csv'), 'utf8').split('\r\n');
   expect(headings).toContain('"warnings","date","earlier names"');
@@ -155,7 +164,10 @@ it.each([
   const folder = createFolder(items, { 'a.json': submit('Ann') });
   const { files } = await grade(folder, '--assignment', `#v=2&title=Week%201&${items}&end=1`);
   expect(files).toMatchObject([
-    { ...expected, warnings: ['Not counted, because the coding exercises are retired: neither.'] },
+    {
+      ...expected,
+      warnings: expect.arrayContaining(['Not counted, because the coding exercises are retired: neither.']),
+    },
   ]);
 });
 
@@ -187,6 +199,7 @@ it.each(['break', 'brief'])('gives credit for a %s puzzle only if its moves win'
     `${i}.json`,
     JSON.stringify({
       ...JSON.parse(submit(`Student ${i}`)),
+      lessons: [],
       puzzles: [{ slug: puzzle?.id, moves, hints: 0, isUnaided: true }],
     }),
   ]);

@@ -7,7 +7,13 @@ import { listIds } from '#/course/grading/successors';
 import { loadModule } from '#/course/puzzles/load-module';
 import type { LessonData } from '#/course/schema/lesson';
 import { parseGradingLink } from '../model/assignment';
-import { formatCsv, formatTotals, type GradedFile, gradeSubmissions } from '../model/grade-submissions';
+import {
+  formatCsv,
+  formatScore,
+  formatTotals,
+  type GradedFile,
+  gradeSubmissions,
+} from '../model/grade-submissions';
 import type { Grader } from '../model/grade-work';
 import type { GradeOutput } from './grade-output';
 
@@ -26,7 +32,7 @@ function formatRow(row: GradedFile): string {
   const { file, student, studentId, date, earlierNames, error, summary, warnings } = row;
   const outcome = error
     ? `error. ${error}`
-    : `${student}${studentId && ` (${studentId})`}, ${date && `${date}, `}${summary}.`;
+    : `${student}${studentId && ` (${studentId})`}, ${date && `${date}, `}${formatScore(row)}: ${summary}.`;
   const names = earlierNames.map((name) => `“${name}”`).join(', ');
   return [`${file}: ${outcome}`, ...(names ? [`Earlier names: ${names}.`] : []), ...warnings].join(' ');
 }

@@ -12,6 +12,7 @@ import { finalBreaks } from '../../../../lessons/course';
 import { quiz } from '../../../../lessons/outbox/lesson';
 import puzzles from '../../../../lessons/outbox/puzzles';
 import { listAssignedCases } from '../model/assigned-cases';
+import { decodeAssignment } from '../model/assignment';
 
 async function download(page: Page, name: string) {
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
@@ -101,9 +102,11 @@ test('a student answers their own cases on a phone, and the teacher’s page rep
   await page.getByLabel('Your name').fill('Ann Lee');
   await button(page, 'Show my cases').click();
   const drill = { id: 'strongest-model', version: 2, level: 1, count: 2 } as const;
-  const [firstKey, secondKey] = listAssignedCases(drill, { student: 'Ann Lee', title: 'Week 1' }).map(
-    (caseId) => solveCase(generateCase(drill.id, caseId)).accepted[0],
-  );
+  const [firstKey, secondKey] = listAssignedCases(
+    drill,
+    { title: 'Week 1', id: decodeAssignment(link)?.id },
+    'Ann Lee',
+  ).map((caseId) => solveCase(generateCase(drill.id, caseId)).accepted[0]);
   await page.locator(`[data-option=${firstKey}]`).click();
   await page.reload();
   await button(page, 'Next case').click();
@@ -166,7 +169,7 @@ test('an old assignment says that its exercise is retired, and lists the rest', 
   await page.goto(link);
   await expect(page.getByText('they won’t be graded: outbox.')).toBeVisible();
   await expect(page.getByText('0 of 1 done.')).toBeVisible();
-  await expect(page.getByText(/only questions \d and \d count\. Left to do: 2 of 2/)).toBeVisible();
+  await expect(page.getByText(/only question \d counts\. Left to do: 1 of 1/)).toBeVisible();
   await expect(page.getByText(/damaged|not in the course/)).toHaveCount(0);
   await page.goto('teach/');
   await waitForPage(page);

@@ -1,6 +1,5 @@
 /** A lesson with the questions that it had when it was assigned, and its text in a link. */
 
-import { listIds, type Replaceable } from '#/course/grading/successors';
 import { hashCodeUnits } from '#/engine/sim/trace/digest';
 
 export interface AssignedLesson {
@@ -41,15 +40,13 @@ export function parseLesson(text: string): AssignedLesson {
 }
 
 /**
- * Finds the assigned questions in today's quiz. A successor takes a retired question's place, and is listed once.
- * @returns Also the number of assigned questions that have left the quiz without a successor.
+ * Finds the assigned questions in today's quiz. A successor isn't assigned, because earlier hand-ins can't answer it.
+ * @returns Also the number of assigned questions that have left the quiz.
  */
-export function findAssignedQuestions<Question extends Replaceable>(
+export function findAssignedQuestions<Question extends { readonly id: string }>(
   { questionCodes }: AssignedLesson,
   quiz: readonly Question[],
 ): { readonly questions: readonly Question[]; readonly removedCount: number } {
-  const found = questionCodes.flatMap(
-    (code) => quiz.find((question) => listIds(question).map(toCode).includes(code)) ?? [],
-  );
-  return { questions: [...new Set(found)], removedCount: questionCodes.length - found.length };
+  const questions = questionCodes.flatMap((code) => quiz.find(({ id }) => toCode(id) === code) ?? []);
+  return { questions, removedCount: questionCodes.length - questions.length };
 }

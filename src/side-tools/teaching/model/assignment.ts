@@ -2,8 +2,8 @@
 
 import type { Level } from '#/course/drills/case-code';
 import { findDrill, type ListedDrill } from '#/course/drills/drills';
-import { type AssignedLesson, assignLesson, formatLesson, parseLesson } from './assigned-lesson';
-import { RELEASE_4_QUESTIONS } from './release-4-questions';
+import { type AssignedLesson, formatLesson, parseLesson } from './assigned-lesson';
+import { migrateLesson } from './migrate-lesson';
 
 /** Some generated cases of a drill, which differ from student to student. */
 export interface AssignedDrill {
@@ -16,6 +16,8 @@ export interface AssignedDrill {
 }
 
 export interface Assignment {
+  /** 48 random bits, in hex. They tell assignments with the same title apart. Links up to 5.0.0 lack them. */
+  readonly id?: string | undefined;
   readonly title: string;
   /** In the teacher's order. Each names its questions, so that a new question adds no work to an existing link. */
   readonly lessons: readonly AssignedLesson[];
@@ -42,6 +44,8 @@ export const MAX_ITEMS = 200;
 export const MAX_CASES = 20;
 export const SLUG = /^[a-z0-9][a-z0-9-]{0,59}$/;
 
+export const ASSIGNMENT_ID = /^[0-9a-f]{12}$/;
+
 const FORMAT = '3';
 /** They name only a lesson's slug. */
 const OLD_FORMATS = ['1', '2'];
@@ -50,13 +54,14 @@ const [START_MARK, END_MARK] = [`v=${FORMAT}`, 'end=1'];
 /** Of the fragment. A longer one counts as cut off. */
 const MAX_LINK_LENGTH = 16_000;
 
-const migrateLesson = (slug: string) => assignLesson(slug, RELEASE_4_QUESTIONS.get(slug) ?? []);
-
 /** Leaves out a malformed slug, and a second entry for a lesson. */
-function parseLessons(entries: readonly string[], isOldFormat: boolean): AssignedLesson[] {
+function parseLessons(
+  entries: readonly string[],
+  parse: (entry: string) => AssignedLesson,
+): AssignedLesson[] {
   return entries
     .slice(0, MAX_ITEMS)
-    .map(isOldFormat ? migrateLesson : parseLesson)
+    .map(parse)
     .filter(({ slug }, i, all) => SLUG.test(slug) && all.findIndex((other) => other.slug === slug) === i);
 }
 
@@ -76,9 +81,10 @@ function parseDrills(slugs: readonly string[]): AssignedDrill[] {
   return drills;
 }
 
-/** Returns a fragment such as `#v=3&title=Week%203&lessons=cap_benffvnszmpi&puzzles=overdraw.majority&end=1`. */
-export function encodeAssignment({ title, lessons, puzzles, drills = [] }: Assignment): string {
+/** Returns a fragment such as `#v=3&id=5e0c71a9d3f2&title=Week%203&lessons=cap_benffvnszmpi&end=1`. */
+export function encodeAssignment({ id = '', title, lessons, puzzles, drills = [] }: Assignment): string {
   const fields = {
+    id,
     title: title.trim(),
     lessons: lessons.map(formatLesson).join('.'),
     puzzles: puzzles.join('.'),
@@ -98,7 +104,7 @@ export function decodeAssignment(link: string): DecodedAssignment | null {
   let isDamaged = false;
   for (const [i, pair] of pairs.entries()) {
     const [, name = '', encoded = ''] =
-      /^(v|title|lessons|puzzles|drills|exercises|end)=(.*)$/s.exec(pair) ?? [];
+      /^(v|id|title|lessons|puzzles|drills|exercises|end)=(.*)$/s.exec(pair) ?? [];
     const value = decodeValue(encoded);
     if (name === '' || value === null || fields.has(name)) isDamaged = true;
     // A link in a sentence often takes the closing punctuation with it.
@@ -115,13 +121,19 @@ export function decodeAssignment(link: string): DecodedAssignment | null {
   const format = fields.get('v') ?? '';
   const isOldFormat = OLD_FORMATS.includes(format);
   const lessonEntries = listEntries('lessons');
-  const lessons = parseLessons(lessonEntries, isOldFormat);
   const drills = parseDrills(drillSlugs);
+  const lessons = parseLessons(lessonEntries, (entry) =>
+    isOldFormat ? migrateLesson(entry, puzzles, drills.length > 0) : parseLesson(entry),
+  );
   if (lessons.length + puzzles.length + drills.length + exercises.length === 0) return null;
   isDamaged ||= lessons.length < lessonEntries.length || drills.length < drillSlugs.length;
   isDamaged ||= !fields.has('end') || !(isOldFormat || (format === FORMAT && lessons.every(hasQuestions)));
+  const id = fields.get('id');
+  const hasId = id !== undefined && ASSIGNMENT_ID.test(id);
+  isDamaged ||= id !== undefined && !hasId;
   const title = fields.get('title')?.slice(0, MAX_TITLE_LENGTH) || 'Assignment';
   return {
+    ...(hasId && { id }),
     title,
     lessons,
     puzzles,

@@ -1,14 +1,16 @@
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
 import { neitherLesson } from '#/course/neither-lesson.fixture';
 import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
-import { assignLesson, formatLesson, MAX_QUESTIONS } from './assigned-lesson';
+import { assignLesson, findAssignedQuestions, formatLesson, MAX_QUESTIONS } from './assigned-lesson';
 import { type Assignment, decodeAssignment, encodeAssignment, parseGradingLink } from './assignment';
 import { formatCsv, type GradedFile, gradeSubmissions } from './grade-submissions';
 import { type Grader, gradeWork } from './grade-work';
+import { RELEASE_4_QUESTIONS } from './release-4-questions';
 import { SUBMISSION_FORMAT, type Submission } from './submission';
 
 const assignment = {
+  id: '5e0c71a9d3f2',
   title: 'Week 3: CAP & #2 – 東京',
   lessons: [assignLesson('cap', ['too-slow', 'balance']), assignLesson('raft-log', ['one'])],
   puzzles: ['pay-twice'],
@@ -39,6 +41,7 @@ it('notices wherever a link is cut off', () => {
 it.each([
   '#title=%E0%A4&lessons=cap',
   '#lessons=cap.<b>.cap',
+  '#id=5e0c&lessons=cap',
   '#lessons=cap&exerc',
   '#lessons=cap&exercises=',
   '#lessons=cap&exercises=ra%20ft',
@@ -46,7 +49,7 @@ it.each([
 ])('reads what is left of %s, and reports the damage', (damaged) => {
   expect(decodeAssignment(`#v=2&${damaged.slice(1)}&end=1`)).toEqual({
     title: 'Assignment',
-    lessons: [oldCap],
+    lessons: [expect.objectContaining({ slug: 'cap' })],
     puzzles: [],
     isDamaged: true,
   });
@@ -64,12 +67,30 @@ it('writes a lesson’s questions as earlier links have them', () => {
   expect(formatLesson(oldCap)).toBe('cap_benffvnszmpi');
 });
 
-it.each([1, 2])('gives a link of format %i the questions of 4.0.0', (format) => {
-  expect(parseGradingLink(`#v=${format}&lessons=cap&end=1`, course)).toMatchObject({ lessons: [oldCap] });
+it.each([1, 2])('gives a link of format %i the questions of its time', (format) => {
+  expect(parseGradingLink(`#v=${format}&lessons=cap&puzzles=lose-one-order&end=1`, course)).toMatchObject({
+    lessons: [oldCap],
+  });
   expect(parseGradingLink(`#v=${format}&lessons=later&end=1`, course)).toMatch(
     /questions for the lesson later/,
   );
   expect(parseGradingLink(`#v=${format}&lessons=constructor&end=1`, course)).toMatch(/nothing called/);
+});
+
+it.each([
+  ['cap', 'puzzles=rob-the-bank', ['balance']],
+  ['cap', 'drills=lamport-stamps-v1-level1-x1', ['balance', 'c-and-a']],
+  ['raft', 'puzzles=pay-twice', ['two-sites', 'leader-only-job']],
+  ['raft', 'puzzles=rob-the-bank', ['follower-returns', 'two-sites', 'leader-only-job']],
+  ['bulkheads', 'puzzles=lose-one-order', ['shared-connections', 'mild-slowdown']],
+])('assigns only what %s had in every release that can have made a link with %s', (slug, work, ids) => {
+  const [lesson] = decodeAssignment(`#v=2&lessons=${slug}&${work}&end=1`)?.lessons ?? [];
+  assert(lesson);
+  const quiz = (RELEASE_4_QUESTIONS.get(slug) ?? []).map((id) => ({ id }));
+  expect(findAssignedQuestions(lesson, quiz)).toEqual({
+    questions: ids.map((id) => ({ id })),
+    removedCount: quiz.length - ids.length,
+  });
 });
 
 const capEntry = formatLesson(oldCap);
@@ -157,7 +178,7 @@ async function grade(...changes: object[]): Promise<GradedFile[]> {
 
 it('opens an old link that names exercises, also if it names nothing else', () => {
   expect(parseGradingLink('#v=2&lessons=cap&exercises=outbox.raft-reads&end=1', course)).toMatchObject({
-    lessons: [oldCap],
+    lessons: [{ slug: 'cap' }],
     retiredExercises: ['outbox', 'raft-reads'],
   });
   expect(parseGradingLink('#v=2&exercises=outbox&end=1', course)).toMatchObject({
@@ -187,12 +208,16 @@ it('counts and names the work that a file leaves out', async () => {
     },
     { student: 'Nothing', lessons: [] },
     { student: 'Late', assignment: 'Week 2' },
+    { student: 'Same title', assignmentId: '5e0c71a9d3f2' },
+    { student: 'More work', puzzles: [{ slug: 'majority', moves: null, hints: 0 }] },
   );
   expect(graded.map(({ warnings }) => warnings)).toEqual([
     [],
     ['Missing from the file, and counted as not done: lesson retries.', 'No work on: lesson cap.'],
     ['Missing from the file, and counted as not done: lesson cap, lesson retries.'],
     ['Made for “Week 2”, not for “Week 3: CAP & retries”.'],
+    ['Made for another assignment that is also called “Week 3: CAP & retries”.'],
+    ['Made for another assignment, which also has: puzzle majority.'],
   ]);
   expect(graded[2]?.summary).toBe(`0 of ${2 * neitherLesson.quiz.length} first answers right`);
   expect(formatCsv(graded).split('\r\n')[3]).toMatch(/^"Nothing","","2.json","","Missing/);
@@ -242,9 +267,9 @@ it('lists retired work without a successor, and leaves it out of the score and t
     puzzles: 0,
   });
   expect(warnings).toEqual([
-    'Left out of the maximum: 1 question that the quiz of raft no longer has.',
+    'Left out of the maximum: 1 question that the quiz of raft has retired or replaced.',
     'No points for retired work, because it can’t be replayed: question survivor of raft, puzzle fast-menu.',
-    'Left out of the maximum, because the course has no such puzzle: fast-menu, untouched.',
+    'Left out of the maximum, because the course no longer has these puzzles: fast-menu, untouched.',
   ]);
 });
 
@@ -283,38 +308,45 @@ const successorGrader: Grader = {
 const currentWin = { slug: 'pay-twice', moves: [...payTwice.solution.moves], hints: 0, isUnaided: true };
 
 it.each([
-  [['fast-menu'], [retiredWin], 0],
-  [['pay-twice'], [retiredWin], 0],
-  [['pay-twice'], [{ ...currentWin, slug: 'fast-menu' }], 0],
-  [['fast-menu'], [retiredWin, currentWin], 1],
-  [['fast-menu', 'rarely-slow', 'pay-twice'], [retiredWin, currentWin], 1],
-])('gives one point for %j, and only for a win of the present puzzle (%#)', async (ids, puzzles, score) => {
-  const { cells, warnings } = await gradeWork(
-    toFile({ puzzles }),
-    toAssignment({ puzzles: ids }),
-    successorGrader,
-  );
-  expect(cells).toMatchObject({ score, unaided: score, 'maximum score': 1 });
-  expect(cells).toHaveProperty(
-    [`puzzle ${ids.at(-1)}: solved`],
-    score === 1 ? 'yes' : 'no | has work on a retired version',
-  );
-  expect(warnings).toEqual([expect.stringMatching(/^No points for retired work.*: puzzle fast-menu\.$/)]);
-});
+  [['fast-menu'], [retiredWin], 0, 0],
+  [['fast-menu'], [], 0, 0],
+  [['fast-menu'], [retiredWin, currentWin], 0, 0],
+  [['pay-twice'], [retiredWin], 0, 1],
+  [['pay-twice'], [{ ...currentWin, slug: 'fast-menu' }], 0, 1],
+  [['fast-menu', 'rarely-slow', 'pay-twice'], [retiredWin, currentWin], 1, 1],
+])(
+  'counts only the present puzzles of %j, whatever the file has (%#)',
+  async (ids, puzzles, score, maximum) => {
+    const { cells, warnings } = await gradeWork(
+      toFile({ puzzles }),
+      toAssignment({ puzzles: ids }),
+      successorGrader,
+    );
+    expect(cells).toMatchObject({ score, unaided: score, 'maximum score': maximum });
+    expect(/No points for retired work.*: puzzle fast-menu\./.test(warnings.join())).toBe(puzzles.length > 0);
+    expect(warnings.join()).not.toContain('another assignment');
+  },
+);
+
+const successorAnswer = { question: 'slow-request', options: ['one'], hints: 0 };
 
 it.each([
-  [[retiredAnswer], 0],
-  [[retiredAnswer, { question: 'slow-request', options: ['zero'], hints: 0 }], 0],
-  [[retiredAnswer, { question: 'slow-request', options: ['one'], hints: 0 }], 1],
-])('counts only the answer to a retired question’s successor (%#)', async (firstAnswers, score) => {
-  const { cells, warnings } = await gradeWork(
-    toFile({ lessons: [{ slug: 'raft', firstAnswers }] }),
-    toAssignment({ lessons: [assignLesson('raft', ['survivor', 'elder'])] }),
-    successorGrader,
-  );
-  expect(cells).toMatchObject({ score, 'maximum score': 1 });
-  expect(warnings).toEqual([expect.stringContaining('question survivor of raft')]);
-});
+  ['survivor', [], 0, 0],
+  ['survivor', [retiredAnswer], 0, 0],
+  ['survivor', [retiredAnswer, successorAnswer], 0, 0],
+  ['slow-request', [retiredAnswer], 0, 1],
+  ['slow-request', [retiredAnswer, successorAnswer], 1, 1],
+])(
+  'counts the question %s only if it is present, whatever the file has (%#)',
+  async (id, firstAnswers, score, maximum) => {
+    const { cells } = await gradeWork(
+      toFile({ lessons: [{ slug: 'raft', firstAnswers }] }),
+      toAssignment({ lessons: [assignLesson('raft', [id])] }),
+      successorGrader,
+    );
+    expect(cells).toMatchObject({ score, 'maximum score': maximum });
+  },
+);
 
 it('flags every file that shares a name or a student ID', async () => {
   const graded = await grade(

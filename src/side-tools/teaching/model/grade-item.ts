@@ -13,7 +13,7 @@ import type { Question } from '#/course/schema/quiz';
 import { formatCount } from '#/engine/text';
 import { listAssignedCases } from './assigned-cases';
 import { type AssignedLesson, findAssignedQuestions } from './assigned-lesson';
-import { type AssignedDrill, findAssignedDrill } from './assignment';
+import { type AssignedDrill, type Assignment, findAssignedDrill } from './assignment';
 import type { DrillWork, FirstAnswer, Submission } from './submission';
 
 /** A question, puzzle or case, which is worth one point. */
@@ -68,7 +68,7 @@ function gradeQuestion(question: Question, answers: readonly FirstAnswer[], name
   };
 }
 
-/** Gives one grade for each assigned question that the quiz still has, or has replaced. Other answers earn nothing. */
+/** Gives one grade for each assigned question that the quiz still has. Other answers earn nothing. */
 export function gradeLesson(
   assigned: AssignedLesson,
   quiz: readonly Question[],
@@ -87,17 +87,14 @@ export function gradeLesson(
     warnings:
       removedCount > 0
         ? [
-            `Left out of the maximum: ${formatCount(removedCount, 'question')} that the quiz of ${slug} no longer has.`,
+            `Left out of the maximum: ${formatCount(removedCount, 'question')} that the quiz of ${slug} has retired or replaced.`,
           ]
         : [],
   };
 }
 
-/**
- * @param id As the link names it.
- * @param loaded The puzzle that has this id, or has replaced it.
- */
-export function gradePuzzle(id: string, loaded: LoadedPuzzle, { puzzles }: Submission): GradedItem {
+/** Gives one grade. A win of a version that the puzzle replaces earns nothing. */
+export function gradePuzzle(loaded: LoadedPuzzle, { puzzles }: Submission): GradedItem {
   const { puzzle } = loaded;
   const play = puzzles.find(({ slug }) => slug === puzzle.id);
   const { moves = null, hints = 0 } = play ?? {};
@@ -105,7 +102,7 @@ export function gradePuzzle(id: string, loaded: LoadedPuzzle, { puzzles }: Submi
   const retired = puzzles
     .filter((other) => other.moves && puzzle.replaces?.includes(other.slug))
     .map(({ slug }) => `puzzle ${slug}`);
-  const name = `puzzle ${id}`;
+  const name = `puzzle ${puzzle.id}`;
   const unsolved = `no${retired.length > 0 ? RETIRED_NOTE : ''}`;
   // A dilemma ends by ruling out every design, tried or not.
   const countsDesigns = puzzle.kind === 'brief' || (puzzle.kind === 'defend' && !puzzle.isDilemma);
@@ -168,18 +165,19 @@ function describeForeignCases(
     work.cases.length - caseIds.filter(({ seed }) => work.cases.some((other) => other.seed === seed)).length;
   if (foreignCount === 0) return [];
   return [
-    `Not counted: ${formatCount(foreignCount, 'case')} of exercise ${id} that your link doesn’t give to this name. The student got a link with another title or more cases, or the file has been changed.`,
+    `Not counted: ${formatCount(foreignCount, 'case')} of exercise ${id} that your link doesn’t give to this name. The student got another assignment’s link, or the file has been changed.`,
   ];
 }
 
-/**
- * @param title The link's, never the file's, which would let a student choose their cases.
- * @throws If this release lacks the drill, or that version of it.
- */
-export function gradeDrill(assigned: AssignedDrill, title: string, submission: Submission): GradedItem {
+/** @throws If this release lacks the drill, or that version of it. */
+export function gradeDrill(
+  assigned: AssignedDrill,
+  assignment: Assignment,
+  submission: Submission,
+): GradedItem {
   const drill = findAssignedDrill(assigned);
   if (!drill) throw new Error(`This version of Faultline can’t grade the exercise ${assigned.id}.`);
-  const caseIds = listAssignedCases(assigned, { student: submission.student, title });
+  const caseIds = listAssignedCases(assigned, assignment, submission.student);
   const work = submission.drills?.find(({ slug }) => slug === drill.id);
   const cases = work?.version === assigned.version && work.level === assigned.level ? work.cases : [];
   const graded = caseIds.map((caseId, i) =>

@@ -117,6 +117,10 @@ export async function* gradeSubmissions(
   }
 }
 
+/** Returns a graded file's total, such as "8 of 12 points". */
+export const formatScore = ({ cells }: GradedFile): string =>
+  `${cells.score} of ${formatCount(Number(cells['maximum score']), 'point')}`;
+
 /** Returns a text such as "2 files graded, 1 with an error, 1 with a warning." */
 export function formatTotals(graded: readonly GradedFile[]): string {
   const errorCount = graded.filter(({ error }) => error).length;

@@ -14,35 +14,50 @@ export interface Grader {
   readonly loadPuzzle: (id: string) => Promise<LoadedPuzzle | undefined>;
 }
 
-interface AssignedPuzzle {
-  /** As the link names it. */
-  readonly id: string;
-  readonly loaded: LoadedPuzzle;
-}
-
-/** Loads each puzzle once, even if the link also names a version that it replaces, so that one win is one point. */
+/** Sorts a link's puzzles into those that the course still has, and the ids of the others. */
 async function loadPuzzles(ids: readonly string[], grader: Grader) {
-  const byCurrentId = new Map<string, AssignedPuzzle>();
+  const puzzles: LoadedPuzzle[] = [];
   const removedIds: string[] = [];
+  /** Those that a file for this link can have: a file lists every version of each puzzle. */
+  const relatedIds = [...ids];
   for (const id of ids) {
     const loaded = await grader.loadPuzzle(id);
-    if (!loaded) removedIds.push(id);
-    else if (id === loaded.puzzle.id || !byCurrentId.has(loaded.puzzle.id))
-      byCurrentId.set(loaded.puzzle.id, { id, loaded });
+    if (loaded?.puzzle.id === id) puzzles.push(loaded);
+    else removedIds.push(id);
+    if (loaded) relatedIds.push(...listIds(loaded.puzzle));
   }
-  return { puzzles: [...byCurrentId.values()], removedIds };
+  return { puzzles, removedIds, relatedIds };
 }
 
 /** Returns a sentence that lists the names, or none if there are no names. */
 const listNames = (start: string, names: readonly string[]): string[] =>
   names.length > 0 ? [`${start}: ${[...new Set(names)].join(', ')}.`] : [];
 
+/** Says so if a file was made from another link. Without ids, only its title and its list of work can show that. */
+function describeOtherAssignment(
+  submission: Submission,
+  { id, title, lessons, drills = [] }: Assignment,
+  puzzleIds: readonly string[],
+): string[] {
+  if (submission.assignment !== title) return [`Made for “${submission.assignment}”, not for “${title}”.`];
+  if (submission.assignmentId !== id) return [`Made for another assignment that is also called “${title}”.`];
+  const listUnassigned = (noun: string, work: readonly { slug: string }[], assigned: readonly string[]) =>
+    work.filter(({ slug }) => !assigned.includes(slug)).map(({ slug }) => `${noun} ${slug}`);
+  const lessonSlugs = lessons.map(({ slug }) => slug);
+  const drillIds = drills.map((drill) => drill.id);
+  return listNames('Made for another assignment, which also has', [
+    ...listUnassigned('lesson', submission.lessons, lessonSlugs),
+    ...listUnassigned('puzzle', submission.puzzles, puzzleIds),
+    ...listUnassigned('exercise', submission.drills ?? [], drillIds),
+  ]);
+}
+
 /** Says which of the assigned work a file lacks. */
 function describeMissingWork(
   submission: Submission,
   { drills = [] }: Assignment,
   lessons: ReadonlyMap<string, GradedItem>,
-  puzzles: readonly AssignedPuzzle[],
+  puzzles: readonly LoadedPuzzle[],
 ): string[] {
   const missing: string[] = [];
   const untouched: string[] = [];
@@ -51,9 +66,9 @@ function describeMissingWork(
     else if (retired.length === 0 && grades.every(({ isOpen }) => isOpen)) untouched.push(`lesson ${slug}`);
   }
   // A file holds only wins, so it can't tell an unsolved puzzle from an untouched one.
-  for (const { id, loaded } of puzzles) {
-    const ids = listIds(loaded.puzzle);
-    if (!submission.puzzles.some(({ slug }) => ids.includes(slug))) missing.push(`puzzle ${id}`);
+  for (const { puzzle } of puzzles) {
+    const ids = listIds(puzzle);
+    if (!submission.puzzles.some(({ slug }) => ids.includes(slug))) missing.push(`puzzle ${puzzle.id}`);
   }
   for (const { id } of drills) {
     const work = submission.drills?.find(({ slug }) => slug === id);
@@ -82,14 +97,14 @@ const joinCells = (parts: readonly Pick<Grade, 'cells'>[]) =>
 
 /** Returns a file's summary, its cells by the heading of their column, and what the teacher should check. */
 export async function gradeWork(submission: Submission, assignment: Assignment, grader: Grader) {
-  const { title, lessons, drills = [], retiredExercises = [] } = assignment;
-  const { puzzles, removedIds } = await loadPuzzles(assignment.puzzles, grader);
+  const { lessons, drills = [], retiredExercises = [] } = assignment;
+  const { puzzles, removedIds, relatedIds } = await loadPuzzles(assignment.puzzles, grader);
   const gradedLessons = new Map<string, GradedItem>();
   for (const lesson of lessons)
     gradedLessons.set(lesson.slug, gradeLesson(lesson, await grader.loadQuiz(lesson.slug), submission));
   const items = [...gradedLessons.values()];
-  for (const { id, loaded } of puzzles) items.push(gradePuzzle(id, loaded, submission));
-  for (const drill of drills) items.push(gradeDrill(drill, title, submission));
+  for (const loaded of puzzles) items.push(gradePuzzle(loaded, submission));
+  for (const drill of drills) items.push(gradeDrill(drill, assignment, submission));
 
   const grades = items.flatMap((item) => item.grades);
   const totals = [
@@ -118,13 +133,11 @@ export async function gradeWork(submission: Submission, assignment: Assignment, 
       ),
     },
     warnings: [
-      ...(submission.assignment === title
-        ? []
-        : [`Made for “${submission.assignment}”, not for “${title}”.`]),
+      ...describeOtherAssignment(submission, assignment, relatedIds),
       ...describeMissingWork(submission, assignment, gradedLessons, puzzles),
       ...items.flatMap((item) => item.warnings),
       ...listNames('No points for retired work, because it can’t be replayed', retired),
-      ...listNames('Left out of the maximum, because the course has no such puzzle', removedIds),
+      ...listNames('Left out of the maximum, because the course no longer has these puzzles', removedIds),
       ...listNames('Not counted, because the coding exercises are retired', exercises),
     ],
   };

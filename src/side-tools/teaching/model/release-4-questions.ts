@@ -1,6 +1,6 @@
 /**
- * The ids of each quiz's questions in 4.0.0 and 4.0.1, which links of formats 1 and 2 assign. Never edit it, because
- * that would change the grades of those links.
+ * The ids of each quiz's questions in 4.0.0 and 4.0.1, the last releases with links of format 2. Never edit it,
+ * because that would change the grades of those links.
  */
 export const RELEASE_4_QUESTIONS: ReadonlyMap<string, readonly string[]> = new Map(
   Object.entries({

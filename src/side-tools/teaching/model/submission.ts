@@ -2,7 +2,7 @@
 
 import { MAX_MOVE_LENGTH, MAX_MOVES } from '#/course/puzzles/play-limits';
 import { name, z } from '#/engine/scenario/schema/zod';
-import { MAX_ITEMS, MAX_TITLE_LENGTH, SLUG } from './assignment';
+import { ASSIGNMENT_ID, MAX_ITEMS, MAX_TITLE_LENGTH, SLUG } from './assignment';
 
 export const SUBMISSION_FORMAT = 'faultline-submission-1';
 export const MAX_NAME_LENGTH = 80;
@@ -56,6 +56,8 @@ const submission = z.object({
   createdAt: z.optional(z.iso.datetime()),
   /** The title of the link that the student opened. Grading only compares it with the teacher's. */
   assignment: z.string().check(z.maxLength(MAX_TITLE_LENGTH)),
+  /** That link's id, if it has one. Grading only compares it too. */
+  assignmentId: z.optional(z.string().check(z.regex(ASSIGNMENT_ID))),
   lessons: listOf(z.object({ slug, firstAnswers: listOf(firstAnswer) })),
   puzzles: z.array(play).check(z.maxLength(MAX_PLAYS)),
   /** Only if the assignment has any. */

@@ -14,7 +14,7 @@ import { browserGrader } from '../web/browser-grader';
 import { chooseFiles, download, fill, getField, WEEK_3, waitForText } from './teaching.fixture';
 
 const DRILL = { id: 'strongest-model', version: 2, level: 2, count: 3 } as const;
-const QUIZ_ONLY = '/assignment/#v=2&title=Quiz&lessons=cap&end=1';
+const QUIZ_ONLY = '/assignment/#v=3&title=Quiz&lessons=cap_benffvnszmpi&end=1';
 
 function answerQuestion(id: string, response: string): void {
   const state = { isAnswered: true, isFirstAttemptCorrect: true };
@@ -36,7 +36,7 @@ async function answerCases(student: string, ...results: boolean[]): Promise<void
   if (readMain().includes('These cases are for')) clickButtons('Change the name');
   fill('Your name', student);
   clickButtons('Show my cases');
-  const caseIds = listAssignedCases(DRILL, { student, title: 'Week 3' });
+  const caseIds = listAssignedCases(DRILL, { title: 'Week 3' }, student);
   for (const [i, caseId] of caseIds.slice(0, results.length).entries()) {
     if (i > 0) clickButtons('Next case');
     const [key] = solveCase(generateCase(DRILL.id, caseId)).accepted;
@@ -50,6 +50,7 @@ async function answerCases(student: string, ...results: boolean[]): Promise<void
 async function handIn(link: string): Promise<string> {
   const text = await download('Download my work');
   await visit('/teach/');
+  if (readMain().includes('Clear the table')) clickButtons('Clear the table');
   fill('The assignment’s link', link);
   chooseFiles({ 'work.json': text });
   await waitForText('1 file graded');
@@ -90,6 +91,28 @@ it('lists the first student’s name when a second one hands in the same quiz', 
   expect(await handIn(QUIZ_ONLY)).toMatch(/^Bob .*1 of 2 first answers right Earlier names: Ann\./);
 });
 
+it('remembers the student ID with the name, also in an export, until it is emptied or deleted', async () => {
+  const readId = async () => {
+    await visit(QUIZ_ONLY);
+    return JSON.parse(await download('Download my work')).studentId;
+  };
+  await openSite(QUIZ_ONLY);
+  fill('Your name', 'Ann');
+  fill('Student ID (optional)', ' S-17 ');
+  await download('Download my work');
+  expect(await readId()).toBe('S-17');
+  const exported = getProgressStore().exportJson();
+  act(() => getProgressStore().reset());
+  await waitForText('0 of 1 done.');
+  expect(getField('Student ID (optional)').value).toBe('');
+  expect(JSON.stringify({ ...localStorage })).not.toContain('S-17');
+  await act(() => getProgressStore().importJson(exported));
+  expect(await readId()).toBe('S-17');
+  fill('Student ID (optional)', '');
+  await download('Download my work');
+  expect(await readId()).toBeUndefined();
+});
+
 it('leaves no name on the page, in storage or in the next file once the progress is deleted', async () => {
   await openSite(WEEK_3);
   await answerCases('Ann Lee', true);
@@ -116,26 +139,21 @@ it('has the names and the answered cases after an export and an import', async (
   expect(await handIn(WEEK_3)).toMatch(/^Ann Lee .*2 of 3 cases right Earlier names: Ann\./);
 });
 
-it('shows the successors of retired work as still to do, and counts them once they are done', async () => {
-  const link =
-    '/assignment/#v=2&title=Old&lessons=cap&puzzles=one-hungry-customer.leave-one-hungry.gone&end=1';
+it('leaves retired work out of the student’s list and maximum, as the teacher’s table does', async () => {
+  const lessons = [assignLesson('cap', ['balance', 'zone-requests'])];
+  const puzzles = ['one-hungry-customer', 'gone'];
+  const link = `/assignment/${encodeAssignment({ title: 'Old', lessons, puzzles })}`;
   await openSite(link);
+  answerQuestion('balance', 'error');
   answerQuestion('zone-requests', 'yes');
   savePlay('one-hungry-customer', ['slider 50']);
   savePlay('gone', ['wait']);
-  await waitForText('This puzzle has changed since you solved it.');
-  await waitForText('Left to do: 2 of 2 questions. You answered 1 question that the quiz no longer has');
-  await waitForText('0 of 2 done. Your work earns 0 of 3 points.');
-  expect(readMain()).toContain('don’t count towards the maximum: gone.');
+  await waitForText('1 of 1 done. Your work earns 1 of 1 point.');
+  expect(readMain()).toContain('don’t count towards the maximum: one-hungry-customer, gone.');
   fill('Your name', 'Ann');
   expect(await handIn(link)).toMatch(
-    /0 of 2 first answers right, 0 of 1 puzzles solved.*retired work.*: question zone-requests of cap, puzzle one-hungry-customer, puzzle gone\./,
+    /1 of 1 point: .*retired work.*: question zone-requests of cap, puzzle one-hungry-customer, puzzle gone\./,
   );
-
-  await visit(link);
-  savePlay('lose-one-order', (await browserGrader.loadPuzzle('lose-one-order'))?.solution.moves ?? []);
-  await waitForText('1 of 2 done. Your work earns 1 of 3 points.');
-  expect(await handIn(link)).toContain('0 of 2 first answers right, 1 of 1 puzzles solved');
 });
 
 it('says which questions count, and gives no point for another', async () => {
@@ -147,7 +165,7 @@ it('says which questions count, and gives no point for another', async () => {
   answerQuestion('too-slow', '140');
   answerQuestion('balance', 'error');
   await waitForText(
-    `The quiz no longer has 1 assigned question. In the quiz, only question ${await numberOf('balance')} counts. Done`,
+    `The maximum leaves out 1 retired question. In the quiz, only question ${await numberOf('balance')} counts. Done`,
   );
   await waitForText('Your work earns 1 of 1 point.');
   fill('Your name', 'Ann');

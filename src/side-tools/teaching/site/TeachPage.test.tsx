@@ -1,7 +1,12 @@
 // @vitest-environment happy-dom
-import { expect, it, onTestFinished, vi } from 'vitest';
-import { openSite } from '#/web/app/site/site.fixture';
-import { click, clickButtons, readParts } from '#/web/ui/render.fixture';
+import { act } from 'react';
+import { assert, expect, it, onTestFinished, vi } from 'vitest';
+import { generateCase } from '#/course/drills/generators';
+import { solveCase } from '#/course/grading/skill-grader';
+import { openSite, readMain, visit } from '#/web/app/site/site.fixture';
+import { getProgressStore } from '#/web/progress';
+import { click, clickButtons, getElement, readParts } from '#/web/ui/render.fixture';
+import { listAssignedCases } from '../model/assigned-cases';
 import { assignLesson } from '../model/assigned-lesson';
 import { decodeAssignment } from '../model/assignment';
 import { browserGrader } from '../web/browser-grader';
@@ -10,7 +15,8 @@ import lastWeek from './hand-ins/last-week.json?raw';
 import retiredPuzzle from './hand-ins/retired-puzzle.json?raw';
 import { chooseFiles, download, fill, getField, WEEK_3, waitForText } from './teaching.fixture';
 
-const ONE_OF_SIX = '1 of 2 first answers right, 0 of 1 puzzles solved, 0 of 3 cases right';
+const ONE_OF_SIX = '1 of 6 points: 1 of 2 first answers right, 0 of 1 puzzles solved, 0 of 3 cases right';
+const DRILL = 'Name the strongest model';
 const edit = (change: object) => JSON.stringify({ ...JSON.parse(honest), ...change });
 
 async function grade(files: Parameters<typeof chooseFiles>[0]): Promise<string[]> {
@@ -89,6 +95,62 @@ it('keeps a pasted link and its grades while another assignment is made', async 
   expect(readParts('grade')).toEqual(rows);
 });
 
+it('keeps the pasted link and the table after “See it as a student” and Back, until all is deleted', async () => {
+  const rows = await grade({ 'a.json': honest });
+  click(getField(DRILL));
+  click(getElement('main a[href*="assignment/#"]'));
+  await waitForText('Hand it in');
+  act(() => history.back());
+  await waitForText('Grade the files');
+  expect(getField('The assignment’s link').value).toBe(WEEK_3);
+  expect(readParts('grade')).toEqual(rows);
+  await visit('/about/');
+  act(() => getProgressStore().reset());
+  await visit('/teach/');
+  expect(getField('The assignment’s link').value).toBe('');
+  expect(readMain()).not.toContain('Clear the table');
+});
+
+it('gives two assignments without a title their own cases, and flags the other one’s file', async () => {
+  const readLink = () => getField('The link, with 5 exercise cases').value;
+  await openSite('/teach/');
+  click(getField(DRILL));
+  const firstLink = readLink();
+  const first = decodeAssignment(firstLink);
+  const drill = first?.drills?.[0];
+  assert(first && drill);
+  const cases = listAssignedCases(drill, first, 'Honest').map((caseId) => ({
+    seed: caseId.seed,
+    responses: solveCase(generateCase('strongest-model', caseId)).accepted,
+    hints: 0,
+  }));
+  await visit(firstLink);
+  fill('Your name', 'Honest');
+  const file = JSON.parse(await download('Download my work'));
+  file.drills[0].cases = cases;
+  await visit('/teach/');
+  fill('The assignment’s link', firstLink);
+  chooseFiles({ 'a.json': JSON.stringify(file) });
+  await waitForText('5 of 5 points');
+  expect(readMain()).toContain('0 with a warning');
+  click(getField(DRILL));
+  fill('The assignment’s link', readLink());
+  await waitForText('Made for another assignment that is also called “Assignment”.');
+  expect(readMain()).not.toContain('5 of 5 points');
+});
+
+it('makes a new link with each change, but goes on grading against the one that the files were chosen for', async () => {
+  await openSite('/teach/');
+  click(getField(DRILL));
+  const link = getField('The assignment’s link').value;
+  chooseFiles({ 'a.json': honest });
+  await waitForText('1 file graded');
+  click(getField(DRILL));
+  click(getField(DRILL));
+  expect(getField('The link, with 5 exercise cases').value).not.toBe(link);
+  expect(getField('The assignment’s link').value).toBe(link);
+});
+
 it.each([
   ['a byte order mark and CRLF', Buffer.from(`\ufeff${honest.replaceAll('\n', '\r\n')}`)],
   ['UTF-16LE', Buffer.from(`\ufeff${honest}`, 'utf16le')],
@@ -104,6 +166,13 @@ it('says why a file can’t be read, and grades the rest', async () => {
     expect.stringContaining('ZIP archive. Unpack it'),
     expect.stringContaining(ONE_OF_SIX),
   ]);
+});
+
+it('refuses each of two files in Windows-1252 that have the same name', async () => {
+  const encode = (student: string) => Buffer.from(edit({ student }), 'latin1');
+  await grade({ 'work.json': encode('Zoé') });
+  chooseFiles({ 'work.json': encode('René') });
+  await waitForText('0 files graded, 2 with an error');
 });
 
 it('shows the date and the earlier names, as text', async () => {

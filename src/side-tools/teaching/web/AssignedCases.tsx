@@ -7,7 +7,7 @@ import { DrillCase } from '#/web/pages/drill/DrillCase';
 import { getName, getProgressStore, type Progress } from '#/web/progress';
 import { replaceSearch, useSearch } from '#/web/router';
 import { Button, TextField } from '#/web/ui';
-import type { AssignedDrill } from '../model/assignment';
+import type { AssignedDrill, Assignment } from '../model/assignment';
 import { normalizeName } from '../model/normalize-name';
 import { MAX_NAME_LENGTH } from '../model/submission';
 import { type AssignedCase, listAssignedWork, saveAssignedWork } from './assigned-work';
@@ -55,17 +55,16 @@ function NameForm({ student, onSubmit }: { student: string; onSubmit: (student: 
 interface AssignedCasesProps {
   assigned: AssignedDrill;
   drill: DrillId;
-  /** The assignment's title. */
-  title: string;
+  assignment: Assignment;
   progress: Progress;
   onFinish: () => void;
 }
 
-export function AssignedCases({ assigned, drill, title, progress, onFinish }: AssignedCasesProps) {
+export function AssignedCases({ assigned, drill, assignment, progress, onFinish }: AssignedCasesProps) {
   const student = getName(progress);
   const [isRenaming, setIsRenaming] = useState(false);
   const ref = useRef<HTMLDivElement>(null);
-  const cases = listAssignedWork(progress, assigned, { student, title });
+  const cases = listAssignedWork(progress, assigned, assignment, student);
   const linked = cases[Number(new URLSearchParams(useSearch()).get(NUMBER_PARAMETER)) - 1];
   const current = linked ?? cases.find(({ isAnswered }) => !isAnswered) ?? (cases[0] as AssignedCase);
   const number = cases.indexOf(current) + 1;

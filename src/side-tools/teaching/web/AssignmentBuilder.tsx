@@ -2,6 +2,7 @@
 
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons, parts } from 'virtual:lessons';
+import { hex } from '@scure/base';
 import { useEffect, useState } from 'react';
 import { LEVELS, type Level } from '#/course/drills/case-code';
 import { DRILLS, type Drill } from '#/course/drills/drills';
@@ -35,15 +36,15 @@ type Draft = Omit<Assignment, 'lessons'> & CourseItems;
 
 const emptyDraft: Draft = { title: '', lessons: [], puzzles: [] };
 
-/** Adds or removes an item, keeping the course's order. A lesson takes its required puzzles with it. */
-function choose(draft: Draft, kind: ItemKind, slug: string, isChosen: boolean): Draft {
+/** Returns the lists with an item added or removed, in the course's order. A lesson takes its required puzzles with it. */
+function choose(draft: Draft, kind: ItemKind, slug: string, isChosen: boolean): Partial<Draft> {
   const update = (list: ItemKind, changed: readonly string[]) =>
     courseItems[list].filter((item) => (changed.includes(item) ? isChosen : draft[list].includes(item)));
   const puzzleIds =
     kind === 'lessons'
       ? puzzles.filter(({ lesson, isOptional }) => lesson === slug && !isOptional).map(({ id }) => id)
       : [];
-  return { ...draft, puzzles: update('puzzles', puzzleIds), [kind]: update(kind, [slug]) };
+  return { puzzles: update('puzzles', puzzleIds), [kind]: update(kind, [slug]) };
 }
 
 const LEVEL_OPTIONS = LEVELS.map((level) => ({ value: String(level), label: `Level ${level}` }));
@@ -93,6 +94,11 @@ export function AssignmentBuilder({ onLinkChange }: { onLinkChange: (link: strin
   useEffect(() => {
     if (restored) setDraft(restored);
   }, [restored]);
+  /** Each change makes another assignment, because the teacher may have handed out the link from before it. */
+  function edit(change: Partial<Draft>): void {
+    const id = hex.encode(crypto.getRandomValues(new Uint8Array(6)));
+    setDraft((latest) => ({ ...latest, ...change, id }));
+  }
   const { lessons: assignedLessons, hasFailed } = useAssignedLessons(draft.lessons);
   const { drills = [] } = draft;
   const isEmpty = drills.length === 0 && ITEM_KINDS.every((kind) => draft[kind].length === 0);
@@ -103,8 +109,7 @@ export function AssignmentBuilder({ onLinkChange }: { onLinkChange: (link: strin
 
   const findChosen = (id: string) => drills.find((drill) => drill.id === id);
   const chooseDrill = (changedId: string, assigned: AssignedDrill | undefined) =>
-    setDraft({
-      ...draft,
+    edit({
       drills: DRILLS.flatMap(({ id }) => (id === changedId ? assigned : findChosen(id)) ?? []),
     });
 
@@ -120,7 +125,7 @@ export function AssignmentBuilder({ onLinkChange }: { onLinkChange: (link: strin
       key={`${kind} ${slug}`}
       label={label}
       checked={draft[kind].includes(slug)}
-      onChange={(isChecked) => setDraft(choose(draft, kind, slug, isChecked))}
+      onChange={(isChecked) => edit(choose(draft, kind, slug, isChecked))}
     />
   );
 
@@ -131,7 +136,7 @@ export function AssignmentBuilder({ onLinkChange }: { onLinkChange: (link: strin
         placeholder="Week 3: replication"
         maxLength={MAX_TITLE_LENGTH}
         value={draft.title}
-        onChange={(title) => setDraft((latest) => ({ ...latest, title }))}
+        onChange={(title) => edit({ title })}
       />
       <Disclosure summary={`Choose lessons (${draft.lessons.length} chosen)`}>
         <div className={styles.choices}>

@@ -1,9 +1,7 @@
 /** What a student sees at an assignment's link: the work to do, and the file to hand in. */
 
-import { puzzles } from 'virtual:lesson-puzzle-index';
 import { sum } from 'd3-array';
 import { useEffect, useMemo, useState } from 'react';
-import { findCurrent } from '#/course/grading/successors';
 import { formatCount } from '#/engine/text';
 import { rememberAssignment } from '#/web/pages/course/AssignmentLink';
 import { getName, type Progress, ProgressWarning, useAllProgress } from '#/web/progress';
@@ -46,7 +44,7 @@ export function AssignmentPage() {
           <AssignedCases
             assigned={assigned}
             drill={drill.id}
-            title={assignment.title}
+            assignment={assignment}
             progress={progress}
             onFinish={() => navigate(`/assignment/${hash}`)}
           />
@@ -125,7 +123,7 @@ function Work({ hash, assignment, progress }: WorkProps) {
   const statuses = useStatuses(items, assignment, progress);
   const checked = items.flatMap(({ path }) => statuses.get(path) ?? []);
   const unknown = listUnknownItems(assignment, courseItems);
-  const removedPuzzles = assignment.puzzles.filter((id) => !findCurrent(puzzles, id));
+  const removedPuzzles = assignment.puzzles.filter((id) => !courseItems.puzzles.includes(id));
   return (
     <>
       <p>

@@ -1,12 +1,11 @@
 /** Grades the files that a teacher chooses, without uploading them, and offers the table as a CSV file. */
 
-import { type ChangeEvent, useMemo, useRef, useState } from 'react';
+import { type ChangeEvent, useRef, useState } from 'react';
 import { formatCount } from '#/engine/text';
 import { escapeInvisible } from '#/engine/text-input/escape-invisible';
 import { Button, downloadText, Status, TextField } from '#/web/ui';
-import { parseGradingLink } from '../model/assignment';
-import { formatCsv, formatTotals, type GradedFile } from '../model/grade-submissions';
-import { courseItems, formatItemCounts } from './course-items';
+import { formatCsv, formatScore, formatTotals, type GradedFile } from '../model/grade-submissions';
+import { formatItemCounts } from './course-items';
 import { NameList } from './NameList';
 import styles from './Teach.module.css';
 import { useGrades } from './use-grades';
@@ -29,6 +28,7 @@ function GradeRow({ row }: { row: GradedFile }) {
         )}
       </b>{' '}
       <span>
+        {!error && <strong>{`${formatScore(row)}: `}</strong>}
         {error ? `Not graded. ${error}` : summary}{' '}
         {earlierNames.length > 0 && (
           <small>
@@ -43,17 +43,20 @@ function GradeRow({ row }: { row: GradedFile }) {
   );
 }
 
-interface Props {
-  /** The link of the assignment to grade against. */
-  link: string;
-  onLinkChange: (link: string) => void;
-}
-
-export function Gradebook({ link, onLinkChange }: Props) {
-  const assignment = useMemo(() => parseGradingLink(link, courseItems), [link]);
-  const { fileCount, gradedCount, rows, isFinished, hasLoadFailed, addFiles, clear } = useGrades(
-    typeof assignment === 'string' ? null : assignment,
-  );
+/** @param builtLink Of the assignment that is being made on this page. Empty if there is none. */
+export function Gradebook({ builtLink }: { builtLink: string }) {
+  const {
+    link,
+    assignment,
+    fileCount,
+    gradedCount,
+    rows,
+    isFinished,
+    hasLoadFailed,
+    setLink,
+    addFiles,
+    clear,
+  } = useGrades(builtLink);
   const [isLinkNeeded, setIsLinkNeeded] = useState(false);
   const input = useRef<HTMLInputElement>(null);
   const chooseButton = useRef<HTMLButtonElement>(null);
@@ -100,7 +103,7 @@ export function Gradebook({ link, onLinkChange }: Props) {
         }
         error={linkError || undefined}
         value={link}
-        onChange={onLinkChange}
+        onChange={setLink}
         autoComplete="off"
         spellCheck={false}
         mono

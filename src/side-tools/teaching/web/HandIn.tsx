@@ -21,7 +21,8 @@ interface Props {
 export function HandIn({ assignment, progress, children }: Props) {
   const savedName = getName(progress);
   const [draftName, setDraftName] = useState<string>();
-  const [studentId, setStudentId] = useState('');
+  const savedId = progress.settings.studentId?.value ?? '';
+  const [draftId, setDraftId] = useState<string>();
   const [error, setError] = useState<string>();
   const [file, setFile] = useState<{ name: string; text: string }>();
   const name = draftName ?? savedName;
@@ -43,11 +44,14 @@ export function HandIn({ assignment, progress, children }: Props) {
       return;
     }
     getProgressStore().setName(student);
-    const identity = { student, ...(studentId.trim() && { studentId: studentId.trim() }) };
+    const studentId = (draftId ?? savedId).trim().slice(0, MAX_NAME_LENGTH);
+    if (studentId !== savedId) getProgressStore().setSetting('studentId', studentId);
+    const identity = { student, ...(studentId && { studentId }) };
     const submission = createSubmission(assignment, identity, progress);
     const text = JSON.stringify(submission, null, 2);
     downloadText(getFileName(submission), text);
     setDraftName(undefined);
+    setDraftId(undefined);
     setError(undefined);
     setFile({ name: getFileName(submission), text });
   }
@@ -84,8 +88,8 @@ export function HandIn({ assignment, progress, children }: Props) {
         label="Student ID (optional)"
         autoComplete="off"
         maxLength={MAX_NAME_LENGTH}
-        value={studentId}
-        onChange={setStudentId}
+        value={draftId ?? savedId}
+        onChange={setDraftId}
       />
       <div>
         {/* A sandboxed frame may forbid forms, and then fires the click but no submit event. */}

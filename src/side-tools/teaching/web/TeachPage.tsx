@@ -19,8 +19,6 @@ const SECTIONS = [
 
 export function TeachPage() {
   const [builtLink, setBuiltLink] = useState('');
-  // It wins, so that making next week's assignment doesn't change this week's grades.
-  const [pastedLink, setPastedLink] = useState('');
   return (
     <div className={styles.page}>
       <PageHeader title="Teach with Faultline">
@@ -44,8 +42,8 @@ export function TeachPage() {
       <p>
         Quizzes and puzzles are the same for everyone. The <Link to="/practice/#exercises">exercises</Link> on
         clocks and consistency models are generated, so you can ask for, say, five cases at level 2, and each
-        student gets their own. The cases depend on the student’s name and the assignment’s title, so give
-        each assignment a new title.
+        student gets their own. The cases depend on the student’s name and on the link. Every change below
+        makes a new link with new cases, so copy the link last.
       </p>
       <p>
         On a course platform, set the link to open in a new tab. Inside the platform’s frame, a browser may
@@ -63,21 +61,20 @@ export function TeachPage() {
         without <b>Show me</b>. Watching a solution earns no point until the student has solved the puzzle
         too. A puzzle’s hints and failed tries cost nothing, but the row counts its hints and designs. In work
         from version 1.2 or earlier, a puzzle’s hint still counts as help. Every file is graded against your
-        link. Missing work, duplicate names and damaged files are flagged.
+        link. Missing work, duplicate names, damaged files and files for another assignment are flagged.
       </p>
       <p>
         Each student’s cases are generated again from their name and your link, and their answers are
         replayed. A case earns one point if it was solved without a wrong answer. Cases that were made for
-        another name or title earn nothing, and are flagged. A row also has the file’s date, and any earlier
-        names that were entered in that browser. An earlier name can mean a shared computer, or a second try
-        with new cases.
+        another name or assignment earn nothing, and are flagged. A row also has the file’s date, and any
+        earlier names that were entered in that browser. An earlier name can mean a shared computer, or a
+        second try with new cases.
       </p>
       <p>
         A question or puzzle that has left the course can’t be replayed, so work on it is listed but earns no
-        point. If another one has replaced it, the student’s page shows that one as still to do. Otherwise it
-        is left out of the maximum.
+        point. It is left out of the maximum for every student, even if another one has replaced it.
       </p>
-      <Gradebook link={pastedLink || builtLink} onLinkChange={setPastedLink} />
+      <Gradebook builtLink={builtLink} />
       <p>
         <b>Homework is on trust, so don’t use this for an exam.</b> Without a server, we can’t detect an
         edited file. A student can change their first answers, hints, date and earlier names, or start again

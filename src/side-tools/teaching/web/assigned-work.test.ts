@@ -31,7 +31,7 @@ const missAndSolve: Respond = (skillCase) => [
 
 /** Returns Ann's progress after she has worked on her first cases. She takes a hint on the second. */
 function work(drill: AssignedDrill & { id: DrillId }, ...responders: Respond[]): Progress {
-  const cases = listAssignedCases(drill, owner).map((caseId, i) => ({
+  const cases = listAssignedCases(drill, owner, owner.student).map((caseId, i) => ({
     code: formatCaseCode(caseId),
     responses: responders[i]?.(generateCase(drill.id, caseId)) ?? [],
     hints: Number(i === 1),
@@ -52,9 +52,9 @@ async function grade(drill: AssignedDrill, ...submissions: object[]): Promise<Gr
 const handIn = (drill: AssignedDrill, progress: Progress): Submission =>
   createSubmission(assign(drill), { student: owner.student }, progress);
 
-it('gives each name and each title their own cases, however the name is written', () => {
-  const listSeeds = (change: object) =>
-    listAssignedCases(stamps, { ...owner, ...change }).map(({ seed }) => seed);
+it('gives each name and each assignment their own cases, however the name is written', () => {
+  const listSeeds = ({ student = owner.student, ...change }: Record<string, string>) =>
+    listAssignedCases(stamps, { ...owner, ...change }, student).map(({ seed }) => seed);
   // If these change, earlier hand-ins lose their points.
   expect(listSeeds({})).toMatchInlineSnapshot(`
     [
@@ -65,8 +65,10 @@ it('gives each name and each title their own cases, however the name is written'
       486448,
     ]
   `);
+  expect(listSeeds({ id: '5e0c71a9d3f2' })).toMatchInlineSnapshot();
   expect(listSeeds({ student: ' LÉE, ann' })).toEqual(listSeeds({}));
-  expect(new Set([{}, { student: 'Ann Leeds' }, { title: 'Week 2' }].flatMap(listSeeds)).size).toBe(15);
+  const changes = [{}, { student: 'Ann Leeds' }, { title: 'Week 2' }, { id: 'a' }, { id: 'b' }];
+  expect(new Set(changes.flatMap(listSeeds)).size).toBe(25);
 });
 
 it('gives a point for each case that was solved without a miss', async () => {
@@ -78,7 +80,7 @@ it('gives a point for each case that was solved without a miss', async () => {
     cells: { score: 2, 'maximum score': 5, unaided: 1 },
   });
   const results = ['right', 'right with a hint', 'wrong', 'not finished', 'not answered'];
-  for (const [i, caseId] of listAssignedCases(stamps, owner).entries())
+  for (const [i, caseId] of listAssignedCases(stamps, owner, owner.student).entries())
     expect(graded?.cells[`exercise lamport-stamps: case ${i + 1}`]).toBe(
       `${results[i]} | case ${formatCaseCode(caseId)}`,
     );

@@ -6,7 +6,7 @@ import { getSkillState, gradeFirstAttempt } from '#/course/grading/skill-grader'
 import { getProgressStore, type Progress } from '#/web/progress';
 import { getCaseProgress } from '#/web/progress/drill-progress';
 import type { SavedResponses } from '#/web/question/question-panel-props';
-import { type CaseOwner, listAssignedCases } from '../model/assigned-cases';
+import { listAssignedCases } from '../model/assigned-cases';
 import { type AssignedDrill, type Assignment, findAssignedDrill } from '../model/assignment';
 
 /** Apart from the student's practice, which would otherwise offer a graded case as its own. */
@@ -25,11 +25,12 @@ export interface AssignedCase {
 export function listAssignedWork(
   progress: Progress,
   assigned: AssignedDrill,
-  owner: CaseOwner,
+  assignment: Assignment,
+  student: string,
 ): AssignedCase[] {
   const drill = findAssignedDrill(assigned);
   if (!drill) return [];
-  return listAssignedCases(assigned, owner).map((caseId) => {
+  return listAssignedCases(assigned, assignment, student).map((caseId) => {
     const saved = getCaseProgress(progress.drills[getProgressKey(assigned)], formatCaseCode(caseId));
     if (saved.responses.length === 0) return { caseId, saved, firstResponses: [], isAnswered: false };
     const state = getSkillState(generateCase(drill.id, caseId), saved.responses);
@@ -45,13 +46,9 @@ export function listAssignedWork(
 }
 
 /** Returns true if any of the cases that an assignment gives this name has a response. */
-export const hasAnsweredCases = (
-  progress: Progress,
-  { title, drills = [] }: Assignment,
-  student: string,
-): boolean =>
-  drills.some((assigned) =>
-    listAssignedWork(progress, assigned, { student, title }).some(({ saved }) => saved.responses.length > 0),
+export const hasAnsweredCases = (progress: Progress, assignment: Assignment, student: string): boolean =>
+  (assignment.drills ?? []).some((assigned) =>
+    listAssignedWork(progress, assigned, assignment, student).some(({ saved }) => saved.responses.length > 0),
   );
 
 export function saveAssignedWork(assigned: AssignedDrill, caseId: CaseId, saved: SavedResponses): void {

@@ -23,7 +23,7 @@ export function listOtherNames(progress: Progress, student: string): string[] {
 
 /**
  * Collects a student's work on an assignment's lessons, puzzles and drills, and nothing else from their progress. It
- * has all first answers of a lesson, because only the grader knows which questions have replaced the assigned ones.
+ * has all first answers of a lesson, because only the grader knows which questions the link's codes stand for.
  */
 export function createSubmission(
   assignment: Assignment,
@@ -31,13 +31,13 @@ export function createSubmission(
   progress: Progress,
 ): Submission {
   const puzzleIds = new Set(assignment.puzzles.flatMap((id) => listIds(findCurrent(puzzles, id) ?? { id })));
-  const owner = { student: identity.student, title: assignment.title };
   return {
     format: SUBMISSION_FORMAT,
     ...identity,
     earlierNames: listOtherNames(progress, identity.student),
     createdAt: new Date().toISOString(),
     assignment: assignment.title,
+    assignmentId: assignment.id,
     lessons: assignment.lessons.map(({ slug }) => {
       const lesson = getLessonProgress(progress, slug);
       const firstAnswers = Object.entries(lesson.firstAnswers).map(([question, first]) => {
@@ -62,11 +62,13 @@ export function createSubmission(
       slug: assigned.id,
       version: assigned.version,
       level: assigned.level,
-      cases: listAssignedWork(progress, assigned, owner).map(({ caseId, saved, firstResponses }) => ({
-        seed: caseId.seed,
-        responses: [...firstResponses],
-        hints: saved.hints,
-      })),
+      cases: listAssignedWork(progress, assigned, assignment, identity.student).map(
+        ({ caseId, saved, firstResponses }) => ({
+          seed: caseId.seed,
+          responses: [...firstResponses],
+          hints: saved.hints,
+        }),
+      ),
     })),
     exercises: [],
   };

@@ -1,9 +1,11 @@
-import { expect, it } from 'vitest';
+import { assert, describe, expect, it } from 'vitest';
 import type { Question } from '#/course/schema/quiz';
 import { listReleaseLinks, readReleaseFiles } from '#/web/pages/releases/releases.fixture';
 import { parseProgress } from '#/web/progress/parse-progress';
 import { parseGradingLink } from '../model/assignment';
 import { gradeSubmissions } from '../model/grade-submissions';
+import { gradeWork } from '../model/grade-work';
+import { type FirstAnswer, parseSubmission } from '../model/submission';
 import { browserGrader } from './browser-grader';
 import { courseItems } from './course-items';
 import { createSubmission } from './create-submission';
@@ -20,9 +22,12 @@ const asInFirstRelease = (text: string) =>
  * Grades a release's hand-in, and a new one made from its progress file, against its assignment. 1.0.0 has no
  * sample with all its work, so that one is made from its progress.
  */
-async function gradeRelease(folder: string, edit = (question: Question) => question) {
-  const link = links.find(({ release }) => release === folder);
-  const assignment = parseGradingLink(link?.hash ?? '', courseItems);
+async function gradeRelease(
+  folder: string,
+  edit = (question: Question) => question,
+  link = links.find(({ release }) => release === folder)?.hash ?? '',
+) {
+  const assignment = parseGradingLink(link, courseItems);
   const saved = parseProgress(readReleaseFiles('progress.json')[folder] ?? '');
   if (typeof assignment === 'string' || !saved.ok) throw new Error('The link or the progress doesn’t open.');
   const newSubmission = JSON.stringify(createSubmission(assignment, { student: 'Bob' }, saved.progress));
@@ -42,33 +47,70 @@ it.each(links)('opens the assignment of $release', ({ hash }) => {
   expect(parseGradingLink(hash, courseItems)).toMatchObject({ isDamaged: false });
 });
 
-it.each([
-  ['v1-0-0-everything', '105 of 140', '31 of 68'],
-  ['v2-0-0-everything', '134 of 140', '140 of 166'],
-  ['v3-0-0-everything', '134 of 140', '162 of 166'],
-  ['v3-1-0-everything', '134 of 140', '165 of 166'],
-  ['v3-2-0-everything', '135 of 140', '166 of 166'],
-  ['v4-0-0-everything', '135 of 140', '167 of 167'],
-  ['v5-0-0-everything', '239 of 239', '168 of 168'],
-])('gives %s every point but those of retired work', async (release, questions, puzzles) => {
-  for (const cells of await gradeRelease(release)) {
-    expect(cells.warnings).not.toMatch(/No work on|Missing from the file|don’t solve it/);
-    // If this fails, a goal or key has changed. Give that item a new id, and list the old one in its `replaces`.
-    const lost = Object.entries(cells).filter(([column, cell]) =>
-      column.endsWith(': solved') ? cell === 'no' : /^(wrong|not answered$)/.test(String(cell)),
-    );
-    expect(lost).toEqual([]);
-    expect(`${cells['first answers right']} of ${cells.questions}`).toBe(questions);
-    expect(`${cells['puzzles solved']} of ${cells.puzzles}`).toBe(puzzles);
-    expect(cells.unaided).toBe(cells.score);
-  }
+const fullReleases = links.map(({ release }) => release).filter((release) => release.endsWith('-everything'));
+
+describe.each(fullReleases)('all the work of %s', (release) => {
+  const link = links.find((other) => other.release === release)?.hash ?? '';
+
+  it('stays flawless, from a hand-in and from progress', async () => {
+    for (const cells of await gradeRelease(release)) {
+      expect(cells.warnings).not.toMatch(/No work on|Missing from the file|don’t solve it|Made for/);
+      // If this fails, a goal or key has changed. Give that item a new id, and list the old one in its `replaces`.
+      const lost = Object.entries(cells).filter(([column, cell]) =>
+        (column.endsWith(': solved') ? /^no/ : /^(wrong|not answered)/).test(String(cell)),
+      );
+      expect(lost).toEqual([]);
+      expect(cells).toMatchObject({ score: cells['maximum score'], unaided: cells['maximum score'] });
+      expect(cells.questions).toBeGreaterThan(0);
+      expect(cells.puzzles).toBeGreaterThan(0);
+    }
+  });
+
+  it('stays flawless under a link with only its lessons, and with more questions retired', async () => {
+    const lessonsLink = link.replace(/&puzzles=[^&]*/, '');
+    const retireSome = (question: Question): Question =>
+      question.id.length % 2 === 0
+        ? { ...question, id: `new-${question.id}`, replaces: [question.id] }
+        : question;
+    const [before] = await gradeRelease(release, undefined, lessonsLink);
+    const [after] = await gradeRelease(release, retireSome, lessonsLink);
+    for (const cells of [before, after]) expect(cells?.score).toBe(cells?.['maximum score']);
+    expect(after?.score).toBeLessThan(Number(before?.score));
+  });
+});
+
+it('gives weak hand-ins the maximum of a flawless one, and no point that they haven’t earned', async () => {
+  const release = 'v4-0-0-everything';
+  const link = links
+    .find((other) => other.release === release)
+    ?.hash.replace(/(&puzzles=).*(?=&end)/, '$1lose-one-order');
+  const assignment = parseGradingLink(link ?? '', courseItems);
+  const flawless = parseSubmission(readReleaseFiles('submission.json')[release] ?? '');
+  assert(typeof assignment !== 'string' && typeof flawless !== 'string');
+  const gradeWith = async (edit: (answer: FirstAnswer) => FirstAnswer | []) => {
+    const lessons = flawless.lessons.map((lesson) => ({
+      ...lesson,
+      firstAnswers: lesson.firstAnswers.flatMap(edit),
+    }));
+    return (await gradeWork({ ...flawless, lessons }, assignment, browserGrader)).cells as Record<
+      string,
+      unknown
+    >;
+  };
+  const { questions } = await gradeWith((answer) => answer);
+  for (const edit of [
+    (): [] => [],
+    (answer: FirstAnswer) => ({ ...answer, options: ['wrong'] }),
+    (answer: FirstAnswer) => ({ ...answer, question: 'hung-counter' }),
+  ])
+    expect(await gradeWith(edit)).toMatchObject({ 'first answers right': 0, questions });
 });
 
 it('grades the work of 1.0.0, from a hand-in and from progress', async () => {
   // One question was missed, and the other is retired. One puzzle is solved, one half played, and one retired.
   const expected = {
     score: 1,
-    'maximum score': 5,
+    'maximum score': 3,
     'puzzle overdraw: solved': 'yes',
     'puzzle overdraw: unaided': 'yes',
     'puzzle majority: solved': 'no',
@@ -97,8 +139,8 @@ it('gives no point for the retired brief of 1.2.0, from a hand-in and from progr
   // The retired brief is won, and the other was attacked once.
   const expected = {
     score: 0,
-    'maximum score': 2,
-    'puzzle last-seat: solved': 'no | has work on a retired version',
+    'maximum score': 1,
+    warnings: expect.stringContaining('replayed: puzzle last-seat.'),
     'puzzle charge-once: solved': 'no',
     'puzzle charge-once: designs tried': 1,
   };

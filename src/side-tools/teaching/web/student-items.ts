@@ -2,7 +2,6 @@
 
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
-import { findCurrent } from '#/course/grading/successors';
 import type { Question } from '#/course/schema/quiz';
 import { formatCount, formatList } from '#/engine/text';
 import { getPuzzleProgress, type Progress } from '#/web/progress';
@@ -56,7 +55,7 @@ function describeQuestions(assigned: AssignedLesson, quiz: readonly Question[]):
   const numbers = quiz.flatMap((question, i) => (questions.includes(question) ? String(i + 1) : []));
   const sentences: string[] = [];
   if (removedCount > 0)
-    sentences.push(`The quiz no longer has ${formatCount(removedCount, 'assigned question')}.`);
+    sentences.push(`The maximum leaves out ${formatCount(removedCount, 'retired question')}.`);
   if (numbers.length > 0 && numbers.length < quiz.length)
     sentences.push(
       numbers.length === 1
@@ -83,7 +82,7 @@ function describePuzzle({ grades, retired }: GradedItem, progress: Progress, id:
 }
 
 /**
- * Lists the work that the course has. A puzzle is listed once, even if the link also names a version that it replaces.
+ * Lists the work that the course has.
  * @param hash The fragment that `assignment` is from.
  */
 export function listStudentItems(assignment: Assignment, hash: string): StudentItem[] {
@@ -104,21 +103,22 @@ export function listStudentItems(assignment: Assignment, hash: string): StudentI
       },
     };
   });
-  const puzzleItems = Array.from(
-    new Set(assignment.puzzles.flatMap((id) => findCurrent(puzzles, id) ?? [])),
-    ({ id, title }): StudentItem => ({
-      path: `/play/${id}/`,
-      kind: 'Puzzle',
-      title,
-      async check(submission, progress) {
-        const { loadPuzzle, gradePuzzle } = await importGrader();
-        const loaded = await loadPuzzle(id);
-        if (!loaded) throw new Error(`The puzzle ${id} is listed, but the grader lacks it.`);
-        const graded = gradePuzzle(id, loaded, submission);
-        return toStatus(graded, describePuzzle(graded, progress, id));
-      },
-    }),
-  );
+  const puzzleItems = assignment.puzzles
+    .flatMap((id) => puzzles.find((puzzle) => puzzle.id === id) ?? [])
+    .map(
+      ({ id, title }): StudentItem => ({
+        path: `/play/${id}/`,
+        kind: 'Puzzle',
+        title,
+        async check(submission, progress) {
+          const { loadPuzzle, gradePuzzle } = await importGrader();
+          const loaded = await loadPuzzle(id);
+          if (!loaded) throw new Error(`The puzzle ${id} is listed, but the grader lacks it.`);
+          const graded = gradePuzzle(loaded, submission);
+          return toStatus(graded, describePuzzle(graded, progress, id));
+        },
+      }),
+    );
   const drillItems = (assignment.drills ?? []).flatMap((assigned): StudentItem | [] => {
     const drill = findAssignedDrill(assigned);
     if (!drill) return [];
@@ -128,7 +128,7 @@ export function listStudentItems(assignment: Assignment, hash: string): StudentI
       title: drill.title,
       async check(submission) {
         const { gradeDrill } = await importGrader();
-        const graded = gradeDrill(assigned, assignment.title, submission);
+        const graded = gradeDrill(assigned, assignment, submission);
         return toStatus(graded, describeAnswers(graded, 'case'));
       },
     };
