@@ -1,5 +1,6 @@
 import {
   button,
+  faultBars,
   forEachTab,
   getByPart,
   openEmbed,
@@ -12,6 +13,7 @@ import {
   selectInMenu,
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
+import { listHiddenFaults } from './support/frame-layout';
 import { openArticle } from './support/lesson-puzzles';
 
 type FrameCounter = { frames: number; realFrame: typeof requestAnimationFrame };
@@ -151,6 +153,24 @@ test('the Lab shows stage, settings and timeline together on a laptop', async ({
   for (const part of ['stage', 'controls', 'timeline', 'toolbar'])
     await expect(lab.locator(`[data-part=${part}]`)).toBeInViewport({ ratio: 0.99 });
 });
+
+for (const viewport of [
+  { width: 1366, height: 650 },
+  { width: 390, height: 664 },
+])
+  test(`shows the bars of three crashes and six requests (${viewport.width} px)`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    const crashes = ['S1', 'S2', 'S3'].map((node) => `&move=crash+${node}`).join('');
+    const lab = await openLabScenario(page, `raft-5${crashes}`);
+    for (let count = 4; count <= 9; count++) {
+      await lab.getByRole('form', { name: 'Send a request' }).getByRole('button').first().click();
+      await expect(faultBars(lab)).toHaveCount(count);
+      expect(await listHiddenFaults(lab)).toEqual([]);
+    }
+    if (viewport.width < 400) await button(lab, 'Diagram').click();
+    await expect(getByPart(lab, 'lane-targets')).toBeVisible();
+    expect(await listHiddenFaults(lab)).toEqual([]);
+  });
 
 test('on a phone, the result moves no stage, and the description and all promises open', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });

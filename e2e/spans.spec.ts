@@ -3,6 +3,7 @@ import type { Locator } from '@playwright/test';
 import { button, getByPart, selectInMenu, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { feedback, puzzleSlider, skipToResult } from './support/frame';
+import { listHiddenFaults } from './support/frame-layout';
 import { openArticle } from './support/lesson-puzzles';
 import { dragAndHold, getBox, getCentre, move, nodeTarget, stageText } from './support/stage';
 import { SWIPE_UP, touch, touchAt } from './support/touch';
@@ -50,6 +51,21 @@ test('three faults shrink their rows, and leave the lanes their room', async ({ 
   await expect(getByPart(frame, 'fault-bar')).toHaveCount(3);
   expect(await getLanesHeight()).toBeGreaterThan(0.85 * before);
 });
+
+for (const viewport of [
+  { width: 1366, height: 650 },
+  { width: 390, height: 664 },
+])
+  test(`a puzzle shows the bars of five faults (${viewport.width} px)`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    const frame = await robTheBank(page);
+    for (const node of ['C', 'alice', 'bob', 'A']) {
+      await button(frame, 'Crash').click();
+      await nodeTarget(frame, node).press('Enter');
+    }
+    await expect(getByPart(frame, 'fault-bar')).toHaveCount(5);
+    expect(await listHiddenFaults(frame)).toEqual([]);
+  });
 
 test('the stage follows the playhead, by pointer and by keyboard', async ({ page }) => {
   const frame = await robTheBank(page);

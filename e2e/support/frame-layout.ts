@@ -77,6 +77,19 @@ export async function watchControls(frame: Locator): Promise<() => Promise<strin
   };
 }
 
+/** Lists the bars of faults that are cut off, or that only scrolling inside the timeline would show. */
+export const listHiddenFaults = (frame: Locator): Promise<string[]> =>
+  frame.locator('[data-part=fault-bar]').evaluateAll((bars) =>
+    bars.flatMap((bar) => {
+      const { top, bottom } = bar.getBoundingClientRect();
+      for (let parent = bar.parentElement; parent?.closest('[data-part=timeline]'); parent = parent.parentElement) {
+        const box = parent.getBoundingClientRect();
+        if (top < box.top - 1 || bottom > box.bottom + 1) return bar.textContent;
+      }
+      return [];
+    }),
+  );
+
 /** Returns by how many pixels the frame is higher than the window below the site's header. */
 export const measureOverflow = (frame: Locator): Promise<number> =>
   frame.evaluate((element) => {
