@@ -4,7 +4,7 @@ import { button, getByPart, routeFrameScripts, waitForPage, waitForShell } from 
 import { expect, type Page, test } from './support/fixtures';
 import { puzzleSlider } from './support/frame';
 import { openFolds } from './support/lesson-puzzles';
-import { listArticlePuzzleIds, sampleLessonVariants } from './support/lesson-slugs';
+import { lessonSlugs, listArticlePuzzleIds, sampleLessonVariants } from './support/lesson-slugs';
 import { goToSection } from './support/outline';
 
 const PHONE = { width: 390, height: 664 };
@@ -54,11 +54,8 @@ for (const [slug, viewport] of sampleLessonVariants(VIEWPORTS, 9))
 
     releaseScripts();
     const ids = listArticlePuzzleIds(slug);
-    // On a phone, the toolbar may be below the first screen.
-    const firstScreen =
-      viewport.width > PHONE.width ? frame(page, ids[0]) : opening.getByRole('group', { name: 'Faults' });
-    await firstScreen.waitFor();
-    await expect(firstScreen).toBeInViewport({ ratio: 1 });
+    await frame(page, ids[0]).waitFor();
+    if (viewport.width > PHONE.width) await expect(frame(page, ids[0])).toBeInViewport({ ratio: 1 });
     await expect(frame(page, ids.at(-1))).toHaveCount(0);
     for (const id of ids) {
       await box(page, id).scrollIntoViewIfNeeded();
@@ -67,6 +64,22 @@ for (const [slug, viewport] of sampleLessonVariants(VIEWPORTS, 9))
     await expect(page.getByText('Loading the cards…')).toHaveCount(0);
     expect(await measureBoxes(page)).toEqual(before);
   });
+
+// Never a sample, because one more word in any set-up can add a line. The toolbar may be below the first screen.
+test('every lesson’s opening has all its controls on a phone’s first screen', async ({ page }) => {
+  const tooLow: string[] = [];
+  for (const slug of lessonSlugs) {
+    await page.goto(`learn/${slug}/`);
+    const controls = getByPart(getByPart(page, 'opening'), 'controls').locator('button, input');
+    await controls.first().waitFor();
+    await page.evaluate(() => document.fonts.ready);
+    const bottom = await controls.evaluateAll((all) =>
+      Math.max(...all.map((control) => control.getBoundingClientRect().bottom)),
+    );
+    if (bottom > PHONE.height) tooLow.push(`${slug}: ${Math.ceil(bottom - PHONE.height)} px`);
+  }
+  expect(tooLow, 'Shorten the set-up in <Opening> to three lines').toEqual([]);
+});
 
 test('Shift+Tab leads from the quiz to the opening, and never drops the focus', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
