@@ -106,6 +106,7 @@ test('a picture is saved as an image, and embedded with a link back', async ({ p
   expect(readFileSync(await file.path(), 'utf8')).toMatch(/^.PNG/);
   await button(page, 'Copy the embed code').click();
   const code = await page.evaluate(() => navigator.clipboard.readText());
+  expect(code).toContain('allow="clipboard-write;');
   await page.goto(/src="([^"]+)"/.exec(code)?.[1] ?? '');
   await expect(page.locator('[data-part=verdict]')).toHaveText(verdict ?? '');
   await expect(page.getByRole('link', { name: /^From the lesson/ })).toHaveAttribute(

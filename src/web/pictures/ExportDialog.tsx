@@ -5,6 +5,7 @@ import { useState } from 'react';
 import type { Position } from '#/course/pictures/computed-picture';
 import { hrefTo, useRouteContext } from '#/web/router';
 import { Button, CopyButton, Dialog, describeDownload, Status } from '#/web/ui';
+import { formatEmbedCode } from '#/web/ui/format-embed-code';
 import styles from './PictureFrame.module.css';
 import { getEmbedPath, type PictureSource } from './picture-source';
 
@@ -96,10 +97,10 @@ export function ExportDialog({ source, position, figure, onClose }: ExportDialog
   }
 
   function getEmbedCode(): string {
-    const title = source.term.replaceAll('&', '&amp;').replaceAll('"', '&quot;');
     // The margin leaves room for the link back, and for a caption that wraps.
     const height = Math.ceil(figure.offsetHeight / 10) * 10 + 90;
-    return `<iframe src="${getUrl(getEmbedPath(source, position))}" title="${title}" width="${EMBED_WIDTH}" height="${height}" style="max-width:100%;border:0"></iframe>`;
+    const src = getUrl(getEmbedPath(source, position));
+    return formatEmbedCode({ src, title: source.term, width: EMBED_WIDTH, height });
   }
 
   return (
