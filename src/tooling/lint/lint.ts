@@ -2,6 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { browserRules } from './browser-rules';
 import { importRules } from './import-rules';
 import { linkRule } from './link-rule';
 import { pathRules } from './path-rules';
@@ -9,7 +10,14 @@ import type { Rule, SourceFile } from './rule';
 import { textRules } from './text-rules';
 import { wordingRules } from './wording-rules';
 
-export const rules: readonly Rule[] = [...importRules, ...pathRules, ...textRules, linkRule, ...wordingRules];
+export const rules: readonly Rule[] = [
+  ...importRules,
+  ...pathRules,
+  ...textRules,
+  linkRule,
+  ...wordingRules,
+  ...browserRules,
+];
 
 export const projectRoot = fileURLToPath(new URL('../../../', import.meta.url));
 

@@ -27,8 +27,10 @@ function Feedback({ incident, missId }: { incident: Incident; missId: FallacyId 
   const isClose = incident.close.some((id) => id === missId);
   return (
     <p ref={ref} className={styles.feedback} data-part="feedback">
-      <strong>{isClose ? 'Almost.' : 'Not this one.'}</strong>{' '}
-      {`You would have seen ${fallacies[missId].symptom}. ${against[missId]}`}
+      <span>
+        <strong>{isClose ? 'Almost.' : 'Not this one.'}</strong>{' '}
+        {`You would have seen ${fallacies[missId].symptom}. ${against[missId]}`}
+      </span>
     </p>
   );
 }
