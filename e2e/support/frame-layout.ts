@@ -82,7 +82,11 @@ export const listHiddenFaults = (frame: Locator): Promise<string[]> =>
   frame.locator('[data-part=fault-bar]').evaluateAll((bars) =>
     bars.flatMap((bar) => {
       const { top, bottom } = bar.getBoundingClientRect();
-      for (let parent = bar.parentElement; parent?.closest('[data-part=timeline]'); parent = parent.parentElement) {
+      for (
+        let parent = bar.parentElement;
+        parent?.closest('[data-part=timeline]');
+        parent = parent.parentElement
+      ) {
         const box = parent.getBoundingClientRect();
         if (top < box.top - 1 || bottom > box.bottom + 1) return bar.textContent;
       }

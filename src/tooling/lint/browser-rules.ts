@@ -52,8 +52,11 @@ function listLackingTargets(feature: Identifier | undefined): string[] {
         ![support[browser] ?? []]
           .flat()
           .some(
-            ({ version_added, version_removed, flags }) =>
-              !flags && parseVersion(version_added) <= version && version < parseVersion(version_removed),
+            ({ version_added, version_removed, flags, alternative_name }) =>
+              !flags &&
+              !alternative_name &&
+              parseVersion(version_added) <= version &&
+              version < parseVersion(version_removed),
           ),
     )
     .map(({ target }) => target);

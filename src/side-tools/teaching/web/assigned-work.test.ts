@@ -65,7 +65,15 @@ it('gives each name and each assignment their own cases, however the name is wri
       486448,
     ]
   `);
-  expect(listSeeds({ id: '5e0c71a9d3f2' })).toMatchInlineSnapshot();
+  expect(listSeeds({ id: '5e0c71a9d3f2' })).toMatchInlineSnapshot(`
+    [
+      178661,
+      617767,
+      694856,
+      634854,
+      66244,
+    ]
+  `);
   expect(listSeeds({ student: ' LÉE, ann' })).toEqual(listSeeds({}));
   const changes = [{}, { student: 'Ann Leeds' }, { title: 'Week 2' }, { id: 'a' }, { id: 'b' }];
   expect(new Set(changes.flatMap(listSeeds)).size).toBe(25);

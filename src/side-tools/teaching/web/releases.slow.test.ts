@@ -100,7 +100,7 @@ it('gives weak hand-ins the maximum of a flawless one, and no point that they ha
   const { questions } = await gradeWith((answer) => answer);
   for (const edit of [
     (): [] => [],
-    (answer: FirstAnswer) => ({ ...answer, options: ['wrong'] }),
+    (answer: FirstAnswer) => ({ ...answer, options: ['not-on-offer'] }),
     (answer: FirstAnswer) => ({ ...answer, question: 'hung-counter' }),
   ])
     expect(await gradeWith(edit)).toMatchObject({ 'first answers right': 0, questions });
