@@ -17,7 +17,7 @@ async function measurePeak(send: typeof fixed.send) {
     },
   });
   const source = Readable.from(Array.from({ length: 1000 }, () => Buffer.alloc(1000)));
-  await Promise.all([send(source, socket), finished(socket)]);
+  await Promise.all([send(source, socket, new AbortController().signal), finished(socket)]);
   expect(received).toBe(1_000_000);
   return peak;
 }
@@ -33,6 +33,20 @@ it('the fixed version fails and closes the source if the socket breaks halfway',
     write: (_chunk, _, done) => done(++writes === 3 ? new Error('Reset') : null),
   });
   const source: Readable = new Readable({ read: () => source.push('chunk') });
-  await expect(fixed.send(source, socket)).rejects.toThrow('Reset');
+  await expect(fixed.send(source, socket, new AbortController().signal)).rejects.toThrow('Reset');
+  expect(source.destroyed).toBe(true);
+});
+
+it('the fixed version gives up on a reader that has stopped, when its timeout ends', async () => {
+  const timer = new AbortController();
+  // The error ends a call that ignores its timeout.
+  const socket = new Writable({
+    write(_chunk, _, done) {
+      timer.abort();
+      setImmediate(done, new Error('Still waiting'));
+    },
+  });
+  const source: Readable = new Readable({ read: () => source.push('chunk') });
+  await expect(fixed.send(source, socket, timer.signal)).rejects.toThrow('aborted');
   expect(source.destroyed).toBe(true);
 });

@@ -1,3 +1,5 @@
+// Not for a read that must be fresh.
+// load needs a timeout: all readers wait.
 export function coalesce<T>(
   load: (key: string) => Promise<T>,
 ) {
@@ -5,7 +7,9 @@ export function coalesce<T>(
   return (key: string) => {
     const call =
       running.get(key) ??
-      load(key).finally(() => running.delete(key));
+      load(key).finally(() => {
+        running.delete(key);
+      });
     running.set(key, call);
     return call;
   };

@@ -10,6 +10,8 @@ export const OPTIONS = {
 };
 const miss = () => null;
 
+// query reads the primary, with a timeout.
+// A writer commits, and then deletes the key.
 // Values are JSON, so none starts with '!'.
 export async function read(key: string) {
   const hit = await redis.get(key).catch(miss);
@@ -24,8 +26,11 @@ export async function read(key: string) {
     value = await query(key);
     return value;
   } finally {
+    // Entries shouldn't all expire together.
+    const jitter = Math.random() * 60;
+    const ttl = Math.round(300 - jitter);
     await redis
-      .eval(END, 1, key, lease, value)
+      .eval(END, 1, key, lease, value, ttl)
       .catch(miss);
   }
 }
@@ -38,5 +43,5 @@ if redis.call('GET', key) ~= lease then
 elseif ARGV[2] == '' then
   redis.call('DEL', key)
 else
-  redis.call('SET', key, ARGV[2], 'EX', 300)
+  redis.call('SETEX', key, ARGV[3], ARGV[2])
 end`;

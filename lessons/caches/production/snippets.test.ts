@@ -3,11 +3,15 @@ import { read as broken } from './broken';
 import { coalesce } from './coalesce';
 import { read as leased } from './lease';
 
-afterEach(() => vi.unstubAllGlobals());
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+});
 
 /** Installs a cache in memory, and a database whose queries return when the test says so. */
 function createShop() {
   const entries = new Map<string, string>();
+  const ttls: number[] = [];
   const queries: ((value: string) => void)[] = [];
   vi.stubGlobal('query', () => new Promise((resolve) => queries.push(resolve)));
   vi.stubGlobal('redis', {
@@ -18,14 +22,15 @@ function createShop() {
       return 'OK';
     },
     // Stands in for the Lua script, which only the experiment runs.
-    async eval(...[, , key, lease, value]: [string, number, string, string, string]) {
+    async eval(...[, , key, lease, value, ttl]: [string, number, string, string, string, number]) {
+      ttls.push(ttl);
       if (entries.get(key) !== lease) return;
       if (value) entries.set(key, value);
       else entries.delete(key);
     },
   });
   const waitForQueries = (count: number) => expect.poll(() => queries).toHaveLength(count);
-  return { entries, queries, waitForQueries };
+  return { entries, ttls, queries, waitForQueries };
 }
 
 it.each([
@@ -77,4 +82,12 @@ it('frees its lease if the query fails', async () => {
   vi.stubGlobal('query', () => Promise.reject(new Error('Down')));
   await expect(leased('lamp')).rejects.toThrow('Down');
   expect(entries.size).toBe(0);
+});
+
+it('gives entries that are filled together different TTLs, in whole seconds', async () => {
+  const { ttls } = createShop();
+  vi.stubGlobal('query', async () => '10');
+  vi.spyOn(Math, 'random').mockReturnValueOnce(0.01).mockReturnValueOnce(0.99);
+  await Promise.all([leased('lamp'), leased('desk')]);
+  expect(ttls).toEqual([299, 241]);
 });

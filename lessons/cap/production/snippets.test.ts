@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { createCall, startService } from '#/course/author/faults.fixture';
 import * as broken from './broken';
 import * as fixed from './fixed';
 
@@ -32,3 +33,18 @@ it('the fixed version shows a balance on both sides, and marks the stale one', a
   expect(await fixed.getBalance(alice)).toEqual({ cents: 40, stale: false });
   expect(await fixed.getBalance(bob)).toEqual({ cents: 100, stale: true });
 });
+
+it.each(['silence', 'slow body', 'lost'] as const)(
+  'after the reply %j from the majority, the fixed version pays nothing locally, and shows a stale balance',
+  async (reply) => {
+    const call = createCall(await startService(reply));
+    const majority: fixed.Bank['majority'] = {
+      debit: (_cents, signal) => call(signal).then(() => 'paid'),
+      balance: (signal) => call(signal).then(Number),
+    };
+    const bank = { majority, local: createCopy() };
+    expect(await fixed.pay(bank, 60)).toBe('unknown');
+    expect(await fixed.getBalance(bank)).toEqual({ cents: 100, stale: true });
+    await expect(fixed.getBalance({ majority, local: majority })).rejects.toThrow();
+  },
+);

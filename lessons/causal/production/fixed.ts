@@ -9,5 +9,8 @@ export async function apply(db: Pool, msg: Msg) {
     [msg.orderId, msg.invoice],
   );
   // No row: the order hasn't arrived yet.
+  // Let other messages pass, and retry after
+  // a growing, random wait. After a few tries,
+  // keep the message, and alert a person.
   return rows.length ? 'ack' : 'retry later';
 }

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { loseReply } from '#/course/author/faults.fixture';
 import { resetDatabase } from '#/course/author/postgres.fixture';
 import * as broken from './broken';
 import * as fixed from './fixed';
@@ -23,4 +24,14 @@ it('the fixed version acknowledges a repeated invoice for an order with a bigint
   const db = await resetDatabase('CREATE TABLE orders AS SELECT 5000000000 AS id, NULL::text AS invoice');
   const apply = () => fixed.apply(db, { orderId: 5_000_000_000, invoice: 'INV-7' });
   expect([await apply(), await apply()]).toEqual(['ack', 'ack']);
+});
+
+it('the fixed version acknowledges nothing after two lost replies, and then the repeat', async () => {
+  const db = await resetDatabase('CREATE TABLE orders AS SELECT 1 AS id, NULL::text AS invoice');
+  const apply = () => fixed.apply(db, { orderId: 1, invoice: 'INV-7' });
+  for (let i = 0; i < 2; i++) {
+    loseReply(db);
+    await expect(apply()).rejects.toThrow('Connection terminated');
+  }
+  expect(await apply()).toBe('ack');
 });

@@ -1,61 +1,28 @@
-import { once } from 'node:events';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it } from 'vitest';
+import { startService } from '#/course/author/faults.fixture';
 import * as broken from './broken';
 import * as fixed from './fixed';
 
-afterEach(() => {
-  vi.restoreAllMocks();
-  vi.unstubAllGlobals();
+// A breaker counts a call as failed if its promise rejects.
+
+const createRequest = () => new Request('https://payments.example/charges', { method: 'POST' });
+
+it.each([302, 429, 503])('status %i is a failure only in the fixed version', async (status) => {
+  await startService(status);
+  await expect(broken.pay(createRequest())).resolves.toBeInstanceOf(Response);
+  await expect(fixed.pay(createRequest())).rejects.toThrow(`Payments: ${status}`);
 });
 
-const request = new Request('https://payments.example/charges', { method: 'POST' });
+it.each([201, 402])('the fixed version returns status %i with its whole body', async (status) => {
+  await startService(status);
+  expect(await fixed.pay(createRequest())).toEqual({ status, body: 'body' });
+});
 
-/** A breaker counts a call as failed if its promise rejects. */
-const isFailure = (pay: typeof fixed.pay) =>
-  pay(request).then(
-    () => false,
-    () => true,
-  );
-
-it.each([
-  [200, false],
-  [402, false],
-  [429, true],
-  [503, true],
-])(
-  'status %i is never a failure in the broken version, and in the fixed version: %s',
-  async (status, expected) => {
-    vi.stubGlobal('fetch', async () => new Response('body', { status }));
-    expect(await isFailure(broken.pay)).toBe(false);
-    expect(await isFailure(fixed.pay)).toBe(expected);
+it.each(['slow body', 'broken body', 'silence', 'lost', 503] as const)(
+  'the fixed version fails after the reply %j, sends nothing again, and leaves no body unread',
+  async (reply) => {
+    const service = await startService(reply);
+    await expect(fixed.pay(createRequest())).rejects.toThrow();
+    expect([service.requests.length, service.countUnreadBodies()]).toEqual([1, 0]);
   },
 );
-
-it('the fixed version fails when the service stays silent', async () => {
-  const timer = new AbortController();
-  vi.spyOn(AbortSignal, 'timeout').mockReturnValue(timer.signal);
-  vi.stubGlobal(
-    'fetch',
-    (_: Request, { signal }: RequestInit) =>
-      new Promise((_resolve, reject) => signal?.addEventListener('abort', reject)),
-  );
-  const outcome = isFailure(fixed.pay);
-  timer.abort();
-  expect(await outcome).toBe(true);
-});
-
-it('only the broken version takes a redirect to a login page for a success', async () => {
-  vi.spyOn(AbortSignal, 'timeout').mockReturnValue(new AbortController().signal);
-  const server = createServer(({ url }, response) =>
-    response.writeHead(url === '/login' ? 200 : 302, { Location: '/login' }).end(),
-  );
-  onTestFinished(() => void server.close());
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  const expired = new Request(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, {
-    method: 'POST',
-  });
-  expect((await broken.pay(expired)).ok).toBe(true);
-  await expect(fixed.pay(expired)).rejects.toThrow('fetch failed');
-});

@@ -1,2 +1,5 @@
-- alert: ParcelsMissing
-  expr: missing_parcels > 0
+groups:
+- name: parcels
+  rules:
+  - alert: ParcelsMissing
+    expr: missing_parcels > 0

@@ -1,3 +1,5 @@
+// Save and send added and removed as arrays:
+// JSON.stringify would leave them empty.
 export class OrSet {
   added = new Map<string, string>();
   removed = new Set<string>(); // tombstones

@@ -4,10 +4,14 @@ type Replica = {
   stored: number;
 };
 // ---cut---
+// First make the replicas refuse the old
+// primary. term numbers the primaries: it says
+// which of them wrote a replica's last entry.
 export function choose(
   all: Replica[],
   acks: number,
 ) {
+  // No valid position counts as no answer.
   const up = all.filter(
     (r) => r.isUp && r.term > 0 && r.stored > 0,
   );

@@ -1,4 +1,6 @@
+// Compare stamps by ms, and then by n.
 export class HybridClock {
+  // This must survive a restart.
   last = { ms: 0, n: 0 };
 
   // seen: the stamp of a received message

@@ -4,7 +4,7 @@ import { type Experiment, queryNumber, readStatements, waitForBlockedQuery } fro
 
 const schema = readStatements(new URL('schema.sql', import.meta.url), ['accounts', 'charges']);
 const broken = readStatements(new URL('broken.sql', import.meta.url), ['check', 'charge']);
-const fixed = readStatements(new URL('fixed.sql', import.meta.url), ['index', 'charge']);
+const fixed = readStatements(new URL('fixed.sql', import.meta.url), ['index', 'charge', 'result']);
 
 const CUSTOMERS = 50;
 
@@ -32,6 +32,10 @@ export default {
       await waitForBlockedQuery(pool);
       await first.query('COMMIT');
       await retry;
+      if (side === 'fix')
+        assert.deepEqual((await pool.query(fixed.result, [key, account])).rows, [
+          { cents: '1000', declined: false },
+        ]);
     }
     first.release();
     const count = (condition: string) =>

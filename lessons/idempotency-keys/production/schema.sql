@@ -5,5 +5,6 @@ CREATE TABLE accounts (
 CREATE TABLE charges (
   key text NOT NULL CHECK (key <> ''),
   account text NOT NULL REFERENCES accounts,
-  cents bigint NOT NULL CHECK (cents > 0)
+  cents bigint NOT NULL CHECK (cents > 0),
+  declined boolean NOT NULL DEFAULT false
 );

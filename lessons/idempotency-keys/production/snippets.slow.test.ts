@@ -1,10 +1,11 @@
 import type { Pool } from 'pg';
 import { beforeEach, expect, it } from 'vitest';
+import { loseReply } from '#/course/author/faults.fixture';
 import { readStatements, resetDatabase } from '#/course/author/postgres.fixture';
 
 const schema = readStatements(new URL('schema.sql', import.meta.url), ['accounts', 'charges']);
 const broken = readStatements(new URL('broken.sql', import.meta.url), ['check', 'charge']);
-const fixed = readStatements(new URL('fixed.sql', import.meta.url), ['index', 'charge']);
+const fixed = readStatements(new URL('fixed.sql', import.meta.url), ['index', 'charge', 'result']);
 const stuck = readStatements(new URL('stuck.sql', import.meta.url), ['select']);
 
 let db: Pool;
@@ -31,9 +32,30 @@ it('the fixed version charges once per key', async () => {
   expect(await getBalance()).toBe(3000);
 });
 
-it('the fixed version saves no key if the debit fails', async () => {
+const getResult = async (key: string) => (await db.query(fixed.result, [key, 'nora'])).rows;
+
+it('the fixed version repeats a refusal, even if the money has arrived since', async () => {
   await db.query(fixed.index);
-  await expect(db.query(fixed.charge, ['k1', 'nora', 9000])).rejects.toThrow('check constraint');
+  await db.query(fixed.charge, ['k1', 'nora', 9000]);
+  await db.query('UPDATE accounts SET cents = 9000');
+  await db.query(fixed.charge, ['k1', 'nora', 9000]);
+  expect([await getResult('k1'), await getBalance()]).toEqual([[{ cents: '9000', declined: true }], 9000]);
+  await db.query(fixed.charge, ['k2', 'nora', 9000]);
+  expect([await getResult('k2'), await getBalance()]).toEqual([[{ cents: '9000', declined: false }], 0]);
+});
+
+it('the fixed version repeats a success after two lost replies, even if the account is empty now', async () => {
+  await db.query(fixed.index);
+  for (let i = 0; i < 2; i++) {
+    loseReply(db);
+    await expect(db.query(fixed.charge, ['k1', 'nora', 5000])).rejects.toThrow('Connection terminated');
+  }
+  expect([await getResult('k1'), await getBalance()]).toEqual([[{ cents: '5000', declined: false }], 0]);
+});
+
+it('the fixed version saves no key if the debit fails', async () => {
+  await db.query(`${fixed.index}; ALTER TABLE accounts ADD CHECK (cents > 4500)`);
+  await expect(db.query(fixed.charge, ['k1', 'nora', 1000])).rejects.toThrow('check constraint');
   expect(await isNew()).toBe(true);
 });
 
@@ -41,7 +63,7 @@ it.each([
   [undefined, 'nora', 1000, 'not-null'],
   ['', 'nora', 1000, 'check'],
   ['k1', undefined, 1000, 'not-null'],
-  ['k1', 'bob', 1000, 'foreign key'],
+  ['k1', 'bob', 1000, 'not-null'],
   ['k1', 'nora', undefined, 'not-null'],
   ['k1', 'nora', -1000, 'check'],
   ['k1', 'nora', 10.5, 'invalid input'],

@@ -32,7 +32,7 @@ async function race(pool: Pool, sell: Sell, sellAgain = () => sell(pool)): Promi
 
 async function checkRetryLoop(pool: Pool) {
   let retries = 0;
-  Object.assign(globalThis, { backOff: async () => retries++ });
+  Object.assign(globalThis, { sleep: async () => retries++ });
   assert.equal(await race(pool, readThenWrite, () => serializably(pool, readThenWrite)), false);
   assert.equal(retries, 1);
 

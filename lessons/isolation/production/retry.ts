@@ -1,11 +1,13 @@
 import type { Pool, PoolClient } from 'pg';
 
-declare const backOff: (attempt: number) => Promise<void>;
+declare const sleep: (ms: number) => Promise<void>;
 type Work<T> = (tx: PoolClient) => Promise<T>;
 // ---cut---
 // Serialization failure and deadlock.
 const ROLLED_BACK = ['40001', '40P01'];
 
+// work may run five times, so it must change
+// nothing outside the database.
 export async function serializably<T>(
   pool: Pool,
   work: Work<T>,
@@ -15,9 +17,11 @@ export async function serializably<T>(
       return await runOnce(pool, work);
     } catch (error) {
       const { code } = error as { code: string };
-      if (!ROLLED_BACK.includes(code)) throw error;
+      if (!ROLLED_BACK.includes(code))
+        throw error;
       if (attempt === 5) throw error;
-      await backOff(attempt);
+      const maxMs = 20 * 2 ** attempt;
+      await sleep(Math.random() * maxMs);
     }
   }
 }

@@ -1,12 +1,16 @@
 import type { PoolClient } from 'pg';
 import { afterEach, expect, it, vi } from 'vitest';
+import { loseClientReply } from '#/course/author/faults.fixture';
 import { readStatements, resetDatabase } from '#/course/author/postgres.fixture';
 import { serializably } from './retry';
 
 const broken = readStatements(new URL('broken.sql', import.meta.url), ['read', 'write']);
 const fixed = readStatements(new URL('fixed.sql', import.meta.url), ['sell']);
 
-afterEach(() => vi.unstubAllGlobals());
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+});
 
 const createItem = (stock: number) =>
   resetDatabase('CREATE TABLE items (id int, stock int)', `INSERT INTO items VALUES (7, ${stock})`);
@@ -38,7 +42,7 @@ it.each([
   'makes $attempts attempts if error $code occurs $failures times',
   async ({ code, failures, ...expected }) => {
     const db = await createItem(9);
-    vi.stubGlobal('backOff', async () => {});
+    vi.stubGlobal('sleep', async () => {});
     let attempts = 0;
     const work = async (tx: PoolClient) => {
       await tx.query(fixed.sell);
@@ -60,4 +64,23 @@ it('reports no success if the work hides an error, and releases its connection',
   };
   await expect(serializably(db, work)).rejects.toThrow('Rolled back');
   expect((await db.query(broken.read)).rows).toEqual([{ stock: 9 }]);
+});
+
+it('waits for a random time in a range that doubles', async () => {
+  const db = await createItem(9);
+  const waitsMs: number[] = [];
+  vi.stubGlobal('sleep', async (ms: number) => waitsMs.push(ms));
+  vi.spyOn(Math, 'random').mockReturnValue(0.25);
+  await expect(serializably(db, () => Promise.reject({ code: '40001' }))).rejects.toEqual({ code: '40001' });
+  expect(waitsMs).toEqual([10, 20, 40, 80]);
+});
+
+it('does not retry if the reply to COMMIT is lost, because it has committed', async () => {
+  const db = await createItem(9);
+  const work = async (tx: PoolClient) => {
+    await tx.query(fixed.sell);
+    loseClientReply(tx);
+  };
+  await expect(serializably(db, work)).rejects.toThrow('Connection terminated');
+  expect((await db.query(broken.read)).rows).toEqual([{ stock: 8 }]);
 });

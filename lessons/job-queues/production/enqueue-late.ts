@@ -16,11 +16,16 @@ export async function placeOrder(
     await db.query('COMMIT');
   } catch (error) {
     await db.query('ROLLBACK').catch(() => {});
-    throw error;
+    throw error; // the order may be saved
   }
   // A crash or an error here loses the job.
   await queue.add('print', { id }, {
+    // The job must be safe to repeat.
     attempts: 10, // by default, no retry
-    backoff: { type: 'exponential', delay: 1000 },
+    backoff: {
+      type: 'exponential',
+      delay: 1000,
+      jitter: 1, // by default, none
+    },
   });
 }

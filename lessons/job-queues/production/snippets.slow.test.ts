@@ -1,12 +1,17 @@
-import type { Job, Queue } from 'bullmq';
+import { type BackoffOptions, Backoffs, type Job, type Queue } from 'bullmq';
+import type { ClientBase } from 'pg';
 import { afterEach, expect, it, vi } from 'vitest';
+import { loseReply } from '#/course/author/faults.fixture';
 import { resetDatabase } from '#/course/author/postgres.fixture';
 import * as early from './enqueue-early';
 import * as late from './enqueue-late';
 import * as once from './print-once';
 import * as twice from './print-twice';
 
-afterEach(() => vi.unstubAllGlobals());
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+});
 
 it.each([
   ['early', early, ['1', '1', '2']],
@@ -33,4 +38,25 @@ it.each([
   await Promise.all([printBook(db, job), printBook(db, job)]);
   const { rows } = await db.query('SELECT order_id AS id FROM prints');
   expect(rows).toEqual(Array(count).fill(job.data));
+});
+
+it('BullMQ spreads the retries of jobs that fail together over a range that doubles', async () => {
+  const add = vi.fn();
+  await late.placeOrder({ query: async () => {} } as unknown as ClientBase, { add } as unknown as Queue, '1');
+  const backoff: BackoffOptions = add.mock.lastCall?.[2].backoff;
+  const getWaitMs = (attempt: number, draw: number) => {
+    vi.spyOn(Math, 'random').mockReturnValue(draw);
+    return Backoffs.calculate(backoff, attempt, new Error('Down'), {} as Job);
+  };
+  expect([getWaitMs(1, 0.25), getWaitMs(1, 0.75), getWaitMs(2, 0.75)]).toEqual([250, 750, 1500]);
+});
+
+it('prints once if the replies to two runs are lost', async () => {
+  const db = await resetDatabase('CREATE TABLE prints (order_id bigint UNIQUE, pdf text)');
+  vi.stubGlobal('render', () => 'pdf');
+  for (let i = 0; i < 2; i++) {
+    loseReply(db);
+    await expect(once.printBook(db, { data: { id: '1' } } as Job)).rejects.toThrow('Connection terminated');
+  }
+  expect((await db.query('SELECT order_id FROM prints')).rows).toEqual([{ order_id: '1' }]);
 });

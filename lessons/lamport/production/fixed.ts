@@ -1,6 +1,8 @@
 export class Log {
-  // Send this timestamp with every message.
+  // Stamp first, then send count with every
+  // message. It must survive a restart.
   count = 0;
+  // Only for messages from your own services.
   onMessage(header: number | string) {
     const sent = Number(header);
     if (Number.isSafeInteger(sent))

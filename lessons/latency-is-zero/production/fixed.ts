@@ -3,6 +3,8 @@ import type { Pool } from 'pg';
 type Ids = (number | string)[];
 type Dish = { id: number | string; name: string };
 // ---cut---
+// Pass each ID as PostgreSQL prints it, for
+// example a UUID in lower case.
 export async function load(db: Pool, ids: Ids) {
   const { rows } = await db.query<Dish>(
     'SELECT * FROM dishes WHERE id = ANY($1)',

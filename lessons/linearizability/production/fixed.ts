@@ -2,6 +2,9 @@ import type { Pool } from 'pg';
 
 type Dbs = { primary: Pool };
 // ---cut---
+// Cancel with the same condition on status.
+// After a timeout, 0 rows may mean that your
+// own first try has claimed the order.
 export async function claim(
   db: Dbs,
   id: number,

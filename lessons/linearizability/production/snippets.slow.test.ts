@@ -1,5 +1,6 @@
 import type { Pool } from 'pg';
 import { expect, it } from 'vitest';
+import { loseReply } from '#/course/author/faults.fixture';
 import { resetDatabase } from '#/course/author/postgres.fixture';
 import * as broken from './broken';
 import * as fixed from './fixed';
@@ -26,4 +27,11 @@ it('only the broken version ships an order after it was cancelled', async () => 
 it('the fixed version claims a paid order once', async () => {
   const db = await createDatabases();
   expect([await fixed.claim(db, 2), await fixed.claim(db, 2)]).toEqual([true, false]);
+});
+
+it('after a lost reply, the fixed version refuses an order that its first try has claimed, as it warns', async () => {
+  const db = await createDatabases();
+  loseReply(db.primary);
+  await expect(fixed.claim(db, 2)).rejects.toThrow('Connection terminated');
+  expect(await fixed.claim(db, 2)).toBe(false);
 });

@@ -5,10 +5,13 @@ type Refund = {
   customer: string;
 };
 // ---cut---
+// expected: the stored offset as you last read
+// or moved it. After 0 rows, drop your batch,
+// read the offset, and continue from there.
 export async function handle(
   db: Pool,
   { offset, customer }: Refund,
-  partition: string,
+  log: string, // its row in offsets
   expected: number | string,
 ) {
   // One statement is one transaction.
@@ -20,7 +23,7 @@ export async function handle(
        RETURNING id
      )
      INSERT INTO payments SELECT $4 FROM moved`,
-    [offset, partition, expected, customer],
+    [offset, log, expected, customer],
   );
   return rowCount === 1;
 }

@@ -1,4 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
+import { loseReply } from '#/course/author/faults.fixture';
 import { readStatements, resetDatabase } from '#/course/author/postgres.fixture';
 import * as broken from './broken';
 import * as fixed from './fixed';
@@ -65,4 +66,14 @@ it('the fixed consumer takes offsets as strings, beyond the range of a number', 
   const { db, getOffsets } = await createTables();
   expect(await fixed.handle(db, { offset: '9007199254740992', customer: 'Ann' }, PARTITION, '0')).toBe(true);
   expect(await getOffsets()).toEqual(['9007199254740993']);
+});
+
+it('the fixed consumer pays once if two replies are lost', async () => {
+  const { db, getPaid, getOffsets } = await createTables();
+  for (let i = 0; i < 2; i++) {
+    loseReply(db);
+    await expect(fixed.handle(db, ann, PARTITION, 0)).rejects.toThrow('Connection terminated');
+  }
+  expect(await fixed.handle(db, ann, PARTITION, 0)).toBe(false);
+  expect([await getPaid(), await getOffsets()]).toEqual([['Ann'], ['1']]);
 });

@@ -1,36 +1,40 @@
-import { afterEach, expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
+import { startService } from '#/course/author/faults.fixture';
 import * as broken from './broken';
 import * as fixed from './fixed';
 
-afterEach(() => vi.unstubAllGlobals());
-
-const request = new Request('https://payments.example/charges', { method: 'POST' });
-const respond = (status: number) => async () => new Response(null, { status });
-
-/** Pays as a customer would, who tries again after "failed". Returns the outcome and the number of charges. */
-async function pay(charge: typeof fixed.charge, firstReply: () => Promise<Response>) {
-  let charges = 0;
-  vi.stubGlobal('fetch', () => (++charges === 1 ? firstReply() : respond(200)()));
-  let outcome = await charge(request);
-  if (outcome === 'failed') outcome = await charge(request);
-  return { outcome, charges };
-}
+const createRequest = () => new Request('https://payments.example/charges', { method: 'POST' });
 
 it.each([
-  ['a timeout', () => Promise.reject(new DOMException('Timed out', 'TimeoutError'))],
-  ['a broken connection', () => Promise.reject(new TypeError('fetch failed'))],
-  ['a 504 from a proxy', respond(504)],
-])('after a charge and %s, only the broken version charges again', async (_, reply) => {
-  expect(await pay(broken.charge, reply)).toEqual({ outcome: 'charged', charges: 2 });
-  expect(await pay(fixed.charge, reply)).toEqual({ outcome: 'unknown', charges: 1 });
-});
+  ['broken', 'silence', 'charged', 2, broken],
+  ['broken', 'lost', 'charged', 2, broken],
+  ['broken', 504, 'charged', 2, broken],
+  ['fixed', 'silence', 'unknown', 1, fixed],
+  ['fixed', 'lost', 'unknown', 1, fixed],
+  ['fixed', 504, 'unknown', 1, fixed],
+] as const)(
+  'if a customer tries again after "failed", the %s version ends the reply %j as %s, with %i charges',
+  async (_, reply, expected, charges, { charge }) => {
+    const service = await startService(reply, 201);
+    let outcome = await charge(createRequest());
+    if (outcome === 'failed') outcome = await charge(createRequest());
+    expect([outcome, service.requests.length]).toEqual([expected, charges]);
+  },
+);
 
 it.each([
   [200, 'unknown'],
   [201, 'charged'],
   [202, 'unknown'],
+  [302, 'unknown'],
   [402, 'failed'],
-])('the fixed version reports status %i as %s', async (status, outcome) => {
-  vi.stubGlobal('fetch', respond(status));
-  expect(await fixed.charge(request)).toBe(outcome);
-});
+  ['slow body', 'charged'],
+  ['broken body', 'charged'],
+] as const)(
+  'the fixed version reports the reply %j as %s, and leaves no body unread',
+  async (reply, outcome) => {
+    const service = await startService(reply);
+    expect(await fixed.charge(createRequest())).toBe(outcome);
+    expect(service.countUnreadBodies()).toBe(0);
+  },
+);

@@ -1,7 +1,9 @@
+// Keep one per server and kind of request.
 export class Timeout {
   ms = 3000;
   #mean = 1000;
   #deviation = 250;
+  // Measure tookMs with performance.now().
   onReply(tookMs: number) {
     const error = tookMs - this.#mean;
     this.#mean += error / 8;

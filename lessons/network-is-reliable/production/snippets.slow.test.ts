@@ -1,5 +1,6 @@
 import type { Pool } from 'pg';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import { loseReply } from '#/course/author/faults.fixture';
 import { resetDatabase } from '#/course/author/postgres.fixture';
 import * as broken from './broken';
 import * as fixed from './fixed';
@@ -30,4 +31,16 @@ it('only the broken version saves a redelivered order twice', async () => {
 it('only the broken version loses an order if the insert fails', async () => {
   expect(await deliver(broken.save, 'database down')).toBe(0);
   expect(await deliver(fixed.save, 'database down')).toBe(1);
+});
+
+it('the fixed version saves one order if the database’s reply is lost, and then the acknowledgement', async () => {
+  const db = await resetDatabase('CREATE TABLE orders (id text PRIMARY KEY, pizza text)');
+  const ack = vi.fn(async () => {}).mockRejectedValueOnce(new Error('Lost'));
+  const save = () => fixed.save(db, { orderId: 'o1', pizza: 'funghi', ack });
+  loseReply(db);
+  await expect(save()).rejects.toThrow('Connection terminated');
+  expect(ack).not.toHaveBeenCalled();
+  await expect(save()).rejects.toThrow('Lost');
+  await save();
+  expect((await db.query('SELECT id FROM orders')).rows).toEqual([{ id: 'o1' }]);
 });

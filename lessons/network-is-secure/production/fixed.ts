@@ -6,6 +6,8 @@ import {
 
 type Key = webcrypto.CryptoKey;
 // ---cut---
+// A copy still passes, so put a message ID
+// into the data, and reject repeats.
 export async function encrypt(
   key: Key,
   data: Buffer,

@@ -1,37 +1,37 @@
-import { afterEach, expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
+import { startService } from '#/course/author/faults.fixture';
 import * as broken from './broken';
 import * as fixed from './fixed';
 
-afterEach(() => vi.unstubAllGlobals());
-
 const draft = { id: 'c1', text: 'Happy birthday' };
-const request = new Request('https://photos.example/comments', { method: 'POST' });
 
-/** Sends twice to a server whose first answer gets lost. A PUT replaces the comment at its URL. */
-async function sendTwice(send: () => Promise<string>) {
-  const comments = new Set<string>();
-  let calls = 0;
-  vi.stubGlobal('fetch', async (url: unknown, init?: RequestInit) => {
-    calls++;
-    comments.add(init?.method === 'PUT' ? String(url) : `/comments/${calls}`);
-    if (calls === 1) throw new TypeError('fetch failed');
-    return new Response(null, { status: 204 });
-  });
-  return { labels: [await send(), await send()], comments: comments.size };
-}
+it('the broken version says "not sent" for a comment that has arrived', async () => {
+  const service = await startService('lost');
+  expect(await broken.send(new Request(service.url, { method: 'POST' }))).toBe('not sent');
+  expect(service.requests).toHaveLength(1);
+});
 
-it('after a lost answer, only the broken version says "not sent" and posts twice', async () => {
-  expect(await sendTwice(() => broken.send(request))).toEqual({ labels: ['not sent', 'sent'], comments: 2 });
-  expect(await sendTwice(() => fixed.send(draft))).toEqual({ labels: ['sending', 'sent'], comments: 1 });
+it('the fixed version says "sending" through two failures, and puts every try to the same address', async () => {
+  const { requests } = await startService('lost', 'silence', 204);
+  const send = () => fixed.send(draft);
+  expect([await send(), await send(), await send()]).toEqual(['sending', 'sending', 'sent']);
+  expect(requests.map(({ method, url }) => `${method} ${url}`)).toEqual(Array(3).fill('PUT /comments/c1'));
 });
 
 it.each([
   [200, 'sending'],
   [201, 'sent'],
   [202, 'sending'],
+  [302, 'sending'],
   [422, 'refused'],
   [504, 'sending'],
-])('the fixed version labels status %i as %s', async (status, label) => {
-  vi.stubGlobal('fetch', async () => new Response(null, { status }));
-  expect(await fixed.send(draft)).toBe(label);
-});
+  ['slow body', 'sent'],
+  ['broken body', 'sent'],
+] as const)(
+  'the fixed version labels the reply %j as %s, and leaves no body unread',
+  async (reply, label) => {
+    const service = await startService(reply);
+    expect(await fixed.send(draft)).toBe(label);
+    expect(service.countUnreadBodies()).toBe(0);
+  },
+);

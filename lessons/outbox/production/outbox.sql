@@ -1,3 +1,4 @@
+-- Run all four on the same connection.
 BEGIN;
 INSERT INTO orders (id, item)
 VALUES (2, 'lamp');

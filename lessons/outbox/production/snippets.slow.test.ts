@@ -1,4 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
+import { createCall, loseReply, startService } from '#/course/author/faults.fixture';
 import { readStatements, resetDatabase } from '#/course/author/postgres.fixture';
 import * as cursor from './cursor';
 import { relay } from './fixed';
@@ -71,4 +72,17 @@ it('the receiver makes one parcel per order, also for late and repeated messages
   for (const id of [3, 2, 2]) await db.query(receiver.receive, [id]);
   const { rows } = await db.query('SELECT order_id FROM parcels ORDER BY order_id');
   expect(rows).toEqual([{ order_id: '2' }, { order_id: '3' }]);
+});
+
+it('the relay keeps a message until it is confirmed, through silence, a slow body and lost replies', async () => {
+  const db = await createTables();
+  for (const sql of Object.values(outbox)) await db.query(sql);
+  const service = await startService('silence', 'slow body', 'lost', 200);
+  vi.stubGlobal('send', (_row: unknown, signal?: AbortSignal) => createCall(service)(signal));
+  for (let i = 0; i < 3; i++) await expect(relay(db)).rejects.toThrow();
+  // The reply to the delete.
+  loseReply(db, 1);
+  await expect(relay(db)).rejects.toThrow('Connection terminated');
+  await relay(db);
+  expect(service.requests).toHaveLength(4);
 });

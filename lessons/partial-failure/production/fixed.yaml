@@ -1,3 +1,5 @@
+# Wait longer than your longest pause, and
+# longer than your start-up takes.
 livenessProbe:
   httpGet:
     path: /alive # calls no other service

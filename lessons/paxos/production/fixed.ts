@@ -5,7 +5,7 @@ export function onPrepare(
   me: Acceptor,
   ballot: number,
 ) {
-  if (ballot <= me.promised) return 'rejected';
+  if (ballot < me.promised) return 'rejected';
   me.promised = ballot;
   me.saveToDisk();
   return me.accepted ?? 'no value';

@@ -25,3 +25,12 @@ it('the fixed version reports an accepted value, and saves its promise', () => {
   expect(fixed.onPrepare(acceptor, 2)).toBe(ann);
   expect(disk.promised).toBe(2);
 });
+
+it('the fixed version answers a repeated prepare again, and rejects only a lower one', () => {
+  const { acceptor } = createAcceptor();
+  expect([2, 2, 1].map((ballot) => fixed.onPrepare(acceptor, ballot))).toEqual([
+    'no value',
+    'no value',
+    'rejected',
+  ]);
+});

@@ -1,13 +1,18 @@
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { createCall, startService } from '#/course/author/faults.fixture';
 import * as broken from './broken';
 import * as fixed from './fixed';
 
+let waitsMs: number[];
+beforeEach(() => {
+  waitsMs = [];
+  vi.stubGlobal('sleep', async (ms: number) => waitsMs.push(ms));
+  vi.stubGlobal('isTransient', ({ message }: Error) => message !== 'Status 404');
+});
 afterEach(() => {
   vi.restoreAllMocks();
-  vi.useRealTimers();
+  vi.unstubAllGlobals();
 });
-
-const timeout = Object.assign(new Error('Timed out'), { name: 'TimeoutError' });
 
 it('100 clients retry within the same 10 ms only in the broken version', () => {
   let draws = 0;
@@ -21,23 +26,21 @@ it('100 clients retry within the same 10 ms only in the broken version', () => {
 });
 
 it('doubles the wait up to a limit, and gives up after five retries', async () => {
-  vi.useFakeTimers({ now: 0 });
+  const service = await startService(503);
   vi.spyOn(Math, 'random').mockReturnValue(0.5);
-  const timesMs: unknown[] = [];
-  const outcome = fixed
-    .retry(() => {
-      timesMs.push(vi.getMockedSystemTime()?.getTime());
-      return Promise.reject(timeout);
-    })
-    .catch((error: unknown) => error);
-  await vi.runAllTimersAsync();
-  expect(await outcome).toBe(timeout);
-  expect(timesMs).toEqual([0, 100, 300, 700, 1500, 2300]);
+  await expect(fixed.retry(createCall(service))).rejects.toThrow('Status 503');
+  expect(waitsMs).toEqual([100, 200, 400, 800, 800]);
+  expect(service.requests).toHaveLength(6);
 });
 
-it('does not retry a success or a permanent error', async () => {
-  const call = vi.fn().mockResolvedValueOnce('ok').mockRejectedValue(new Error('Not found'));
-  expect(await fixed.retry(call)).toBe('ok');
-  await expect(fixed.retry(call)).rejects.toThrow('Not found');
-  expect(call).toHaveBeenCalledTimes(2);
+it('gives each try a timeout of its own, which covers the body', async () => {
+  const service = await startService('silence', 'slow body', 'lost', 200);
+  expect(await fixed.retry(createCall(service))).toBe('body');
+  expect(service.requests).toHaveLength(4);
+});
+
+it('does not retry a permanent error', async () => {
+  const service = await startService(404);
+  await expect(fixed.retry(createCall(service))).rejects.toThrow('Status 404');
+  expect(service.requests).toHaveLength(1);
 });

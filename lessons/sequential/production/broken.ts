@@ -2,10 +2,12 @@ import type { Pool } from 'pg';
 
 type Dbs = { primary: Pool; replica: Pool };
 // ---cut---
-export function pick(
+export async function read(
   db: Dbs,
   msSinceWrite: number,
+  sql: string,
 ) {
-  const isRecent = msSinceWrite < 2000;
-  return isRecent ? db.primary : db.replica;
+  const isSafe = msSinceWrite >= 2000;
+  if (isSafe) return db.replica.query(sql);
+  return db.primary.query(sql);
 }

@@ -1,10 +1,11 @@
+type Post = { id: string; text: string };
 declare const db: {
-  append(key: string, text: string): Promise<void>;
-  list(key: string): Promise<string[]>;
+  put(key: string, post: Post): Promise<void>;
+  list(key: string): Promise<Post[]>;
 };
 // ---cut---
-export function add(video: string, text: string) {
-  return db.append(video, text);
+export function add(video: string, post: Post) {
+  return db.put(video, post);
 }
 
 export async function readAll(video: string) {

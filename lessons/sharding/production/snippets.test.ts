@@ -4,10 +4,7 @@ import * as fixed from './fixed';
 import * as oneKey from './one-key';
 import { add, readAll } from './split-key';
 
-afterEach(() => {
-  vi.unstubAllGlobals();
-  vi.restoreAllMocks();
-});
+afterEach(() => vi.unstubAllGlobals());
 
 const keys = Array.from({ length: 1000 }, (_, i) => String(i));
 const four = ['a', 'b', 'c', 'd'];
@@ -26,28 +23,38 @@ it('slots move only the keys that the fifth server takes', () => {
   expect(moved.map((key) => fixed.findServer(key, after))).toEqual(Array(200).fill('e'));
 });
 
-it('without a split, one key gets all 1,000 writes', async () => {
-  const written: string[] = [];
+type Post = Parameters<typeof add>[1];
+
+/** Installs a database in which each key has one row per ID. Returns the rows by key. */
+function stubDatabase() {
+  const rows = new Map<string, Map<string, Post>>();
+  vi.stubGlobal('hash', Number);
   vi.stubGlobal('db', {
-    append: async (key: string) => written.push(key),
-    list: async (key: string) => written.filter((other) => other === key),
+    put: async (key: string, post: Post) => rows.set(key, (rows.get(key) ?? new Map()).set(post.id, post)),
+    list: async (key: string) => [...(rows.get(key)?.values() ?? [])],
   });
-  for (const key of keys) await oneKey.add('61', key);
-  expect(await oneKey.readAll('61')).toHaveLength(1000);
+  return rows;
+}
+
+it.each([
+  ['one key', 1000, oneKey],
+  ['a split key', 50, { add, readAll }],
+])('with %s, the busiest gets %i of 1,000 writes, and a read finds all', async (_, busiest, code) => {
+  const rows = stubDatabase();
+  for (const id of keys) await code.add('61', { id, text: 'Hi' });
+  expect(Math.max(...[...rows.values()].map(({ size }) => size))).toBe(busiest);
+  expect(await code.readAll('61')).toHaveLength(1000);
 });
 
-it('a split key spreads its writes, and a read finds them and the older rows', async () => {
-  const rows = new Map([['61', ['old']]]);
-  const list = async (key: string) => rows.get(key) ?? [];
-  const append = async (key: string, text: string) => rows.set(key, [...(await list(key)), text]);
-  vi.stubGlobal('db', { list, append });
-  const random = vi.spyOn(Math, 'random');
-  for (const key of keys) {
-    random.mockReturnValueOnce((Number(key) + 0.5) / keys.length);
-    await add('61', key);
-  }
-  expect(Math.max(...[...rows.values()].map(({ length }) => length))).toBe(50);
-  expect(await readAll('61')).toEqual(['old', ...keys]);
+it('a split key keeps its older rows, and stores a retried write once, also for a negative hash', async () => {
+  stubDatabase();
+  const [old, retried] = [
+    { id: '1', text: 'Old' },
+    { id: '-7', text: 'New' },
+  ];
+  await oneKey.add('61', old);
+  for (let i = 0; i < 20; i++) await add('61', retried);
+  expect(await readAll('61')).toEqual([old, retried]);
 });
 
 it('slots have a server for a negative hash', () => {

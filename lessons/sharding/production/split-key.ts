@@ -1,13 +1,18 @@
+type Post = { id: string; text: string };
 declare const db: {
-  append(key: string, text: string): Promise<void>;
-  list(key: string): Promise<string[]>;
+  put(key: string, post: Post): Promise<void>;
+  list(key: string): Promise<Post[]>;
 };
+declare const hash: (key: string) => number;
 // ---cut---
+// Raise it for readers first. Never lower it.
 const PARTS = 20;
 
-export function add(video: string, text: string) {
-  const part = Math.floor(Math.random() * PARTS);
-  return db.append(`${video}#${part}`, text);
+export function add(video: string, post: Post) {
+  // Not random: a retry must reach the same
+  // part, which keeps one row per ID.
+  const part = Math.abs(hash(post.id)) % PARTS;
+  return db.put(`${video}#${part}`, post);
 }
 
 export async function readAll(video: string) {

@@ -2,16 +2,19 @@ const PAYMENTS =
   'https://payments.example/charges';
 type Order = { key: string; body: string };
 // ---cut---
-// Save the key before the first try.
+// Save the key before the first try. Retry
+// only if Payments checks keys.
 export async function pay(order: Order) {
   const start = performance.now();
   const reply = await fetch(PAYMENTS, {
     method: 'POST',
     headers: { 'Idempotency-Key': order.key },
     body: order.body,
-    redirect: 'error', // a login page, say
+    redirect: 'manual', // a login page, say
     signal: AbortSignal.timeout(1000),
   }).catch(() => null);
+  // An unread body can hold the connection.
+  await reply?.body?.cancel().catch(() => {});
   const status = reply?.status ?? 'no reply';
   const ms = performance.now() - start;
   console.info({ key: order.key, status, ms });

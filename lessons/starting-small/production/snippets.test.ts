@@ -1,34 +1,27 @@
 import { afterEach, expect, it, vi } from 'vitest';
+import { startService } from '#/course/author/faults.fixture';
 import * as broken from './broken';
 import * as fixed from './fixed';
 
-afterEach(() => {
-  vi.restoreAllMocks();
-  vi.unstubAllGlobals();
-});
+afterEach(() => vi.restoreAllMocks());
 
 const order = { key: 'k1', body: '{"cents":1000}' };
+const spyOnLog = () => vi.spyOn(console, 'info').mockImplementation(() => {});
 
-/** Pays, and tries again when the first answer gets lost. Returns the number of charges. */
-async function countCharges(pay: (purchase: typeof order) => Promise<unknown>) {
-  const charges = new Set<string | number>();
-  let calls = 0;
-  vi.stubGlobal('fetch', async (_: string, { headers }: RequestInit) => {
-    calls++;
-    charges.add(new Headers(headers).get('Idempotency-Key') ?? calls);
-    if (calls === 1) throw new TypeError('fetch failed');
-    return new Response();
-  });
-  if ((await pay(order).catch(() => 'unknown')) === 'unknown') await pay(order);
-  return charges.size;
-}
+it('the broken version sends no key, so a repeat after a lost reply is a second charge', async () => {
+  const { requests } = await startService('lost', 201);
+  await broken.pay(order).catch(() => broken.pay(order));
+  expect(requests.map(({ headers }) => headers['idempotency-key'])).toEqual([undefined, undefined]);
+});
 
-it('a retry charges twice in the broken version, while the fixed one charges once and logs both tries', async () => {
-  const log = vi.spyOn(console, 'info').mockImplementation(() => {});
-  expect(await countCharges(broken.pay)).toBe(2);
-  expect(await countCharges(fixed.pay)).toBe(1);
+it('the fixed version keeps its key through two failures, and logs every try', async () => {
+  const log = spyOnLog();
+  const { requests } = await startService('lost', 'silence', 201);
+  const pay = () => fixed.pay(order);
+  expect([await pay(), await pay(), await pay()]).toEqual(['unknown', 'unknown', 'paid']);
+  expect(requests.map(({ headers }) => headers['idempotency-key'])).toEqual(['k1', 'k1', 'k1']);
   expect(log.mock.calls.flat()).toEqual(
-    ['no reply', 200].map((status) => ({ key: 'k1', status, ms: expect.any(Number) })),
+    ['no reply', 'no reply', 201].map((status) => ({ key: 'k1', status, ms: expect.any(Number) })),
   );
 });
 
@@ -36,11 +29,18 @@ it.each([
   [200, 'unknown'],
   [201, 'paid'],
   [202, 'unknown'],
+  [302, 'unknown'],
   [402, 'declined'],
   [409, 'unknown'],
   [504, 'unknown'],
-])('the fixed version takes status %i as %s', async (status, outcome) => {
-  vi.spyOn(console, 'info').mockImplementation(() => {});
-  vi.stubGlobal('fetch', async () => new Response(null, { status }));
-  expect(await fixed.pay(order)).toBe(outcome);
-});
+  ['slow body', 'paid'],
+  ['broken body', 'paid'],
+] as const)(
+  'the fixed version takes the reply %j as %s, and leaves no body unread',
+  async (reply, outcome) => {
+    spyOnLog();
+    const service = await startService(reply);
+    expect(await fixed.pay(order)).toBe(outcome);
+    expect(service.countUnreadBodies()).toBe(0);
+  },
+);

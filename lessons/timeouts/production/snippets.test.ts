@@ -38,3 +38,12 @@ it('the fixed version runs no query without a timeout if the header is missing',
   await expect(fixed.handle(Number(undefined))).rejects.toThrow('No time left');
   expect(query).not.toHaveBeenCalled();
 });
+
+it('the fixed version limits a caller that offers to wait for ever', async () => {
+  const query = vi.fn();
+  vi.spyOn(performance, 'now').mockReturnValue(0);
+  vi.stubGlobal('queue', (job: () => Promise<void>) => job());
+  vi.stubGlobal('query', query);
+  await fixed.handle(Infinity);
+  expect(query).toHaveBeenCalledWith({ timeoutMs: 5000 });
+});

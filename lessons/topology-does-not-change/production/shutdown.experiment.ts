@@ -15,7 +15,7 @@ export async function serve(side: 'bug' | 'fix') {
   const server = createServer((_, response) => setTimeout(() => response.end(), RESPONSE_MS));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   await Promise.all([once(process, 'SIGTERM'), report((server.address() as AddressInfo).port)]);
-  (side === 'bug' ? broken : fixed).onSigterm(server);
+  void (side === 'bug' ? broken : fixed).onSigterm(server);
   await report('stopping');
   await new Promise(() => {});
 }

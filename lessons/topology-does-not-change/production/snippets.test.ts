@@ -1,6 +1,6 @@
 import { once } from 'node:events';
-import { createServer } from 'node:http';
-import { type AddressInfo, connect } from 'node:net';
+import { createServer, IncomingMessage, type Server, ServerResponse } from 'node:http';
+import { type AddressInfo, connect, Socket } from 'node:net';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import * as broken from './broken';
 import * as fixed from './fixed';
@@ -10,8 +10,8 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-/** Callers keep the old address for 5 s after SIGTERM, and send one request per second that takes 8 s. */
-function shutDown(onSigterm: typeof fixed.onSigterm) {
+/** Callers keep the old address for `staleMs` after SIGTERM, and send two requests per second that take 4 s. */
+async function shutDown(onSigterm: (server: Server) => unknown, staleMs: number) {
   vi.useFakeTimers();
   const result = { refused: 0, answered: 0, answeredAtExit: -1 };
   vi.spyOn(process, 'exit').mockImplementation(() => {
@@ -28,22 +28,38 @@ function shutDown(onSigterm: typeof fixed.onSigterm) {
     return server;
   };
   onSigterm(server);
-  for (let second = 1; second <= 30; second++) {
-    vi.advanceTimersByTime(1000);
-    if (endTimes.delete(second)) {
+  for (let ms = 500; ms <= 30_000; ms += 500) {
+    await vi.advanceTimersByTimeAsync(500);
+    if (endTimes.delete(ms)) {
       result.answered++;
       if (endTimes.size === 0) onClosed?.();
     }
-    if (second > 5) continue;
+    if (ms > staleMs) continue;
     if (onClosed) result.refused++;
-    else endTimes.add(second + 8);
+    else {
+      const request = new IncomingMessage(new Socket());
+      server.emit('request', request, new ServerResponse(request));
+      endTimes.add(ms + 4000);
+    }
   }
   return result;
 }
 
-it('only the broken version refuses callers that still have the old address', () => {
-  expect(shutDown(broken.onSigterm)).toEqual({ refused: 5, answered: 0, answeredAtExit: 0 });
-  expect(shutDown(fixed.onSigterm)).toEqual({ refused: 0, answered: 5, answeredAtExit: 5 });
+it('only the broken version refuses callers that still have the old address', async () => {
+  expect(await shutDown(broken.onSigterm, 5000)).toEqual({ refused: 10, answered: 0, answeredAtExit: 0 });
+  expect(await shutDown(fixed.onSigterm, 5000)).toEqual({ refused: 0, answered: 10, answeredAtExit: 10 });
+});
+
+it('the fixed version keeps serving while requests arrive after the TTL', async () => {
+  expect(await shutDown(fixed.onSigterm, 15_000)).toEqual({ refused: 0, answered: 30, answeredAtExit: 30 });
+});
+
+it('the fixed version finishes what it has accepted, even if callers never leave', async () => {
+  expect(await shutDown(fixed.onSigterm, Infinity)).toEqual({
+    refused: 21,
+    answered: 39,
+    answeredAtExit: 39,
+  });
 });
 
 it('the fixed version tells a keep-alive caller to close its connection', async () => {
@@ -54,7 +70,7 @@ it('the fixed version tells a keep-alive caller to close its connection', async 
   const getHeader = async () => (await fetch(url)).headers.get('Connection');
   expect(await getHeader()).toBe('keep-alive');
   vi.useFakeTimers();
-  fixed.onSigterm(server);
+  void fixed.onSigterm(server);
   vi.useRealTimers();
   expect(await getHeader()).toBe('close');
 });
@@ -67,7 +83,7 @@ it('the fixed version exits with an error if a caller falls silent halfway throu
   await once(server, 'request');
   const exit = vi.spyOn(process, 'exit').mockReturnValue(undefined as never);
   vi.useFakeTimers();
-  fixed.onSigterm(server);
+  void fixed.onSigterm(server);
   await vi.runAllTimersAsync();
   const exitCodes = exit.mock.calls.flat();
   caller.destroy();

@@ -4,6 +4,7 @@ export function reply(
   order: Order,
   sent: Headers, // of the request
 ) {
+  // Every change must increase the version.
   const tag = `"${order.version}"`;
   const headers = {
     ETag: `W/${tag}`,

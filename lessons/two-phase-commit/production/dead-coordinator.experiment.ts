@@ -22,8 +22,8 @@ export async function coordinate(configs: Configs) {
         `BEGIN; INSERT INTO bookings VALUES (${trip}); PREPARE TRANSACTION ${formatGid(trip, name)}`,
       );
     if (trip % 2 === 1) continue;
-    await log.query("INSERT INTO decisions VALUES ($1, 'COMMIT')", [`trip:${trip}`]);
-    await flights.query(`COMMIT PREPARED ${formatGid(trip, 'flights')}`);
+    const verb = await fixed.decide(log, `trip:${trip}`, 'COMMIT');
+    await flights.query(`${verb} PREPARED ${formatGid(trip, 'flights')}`);
   }
   await crash();
 }
@@ -46,6 +46,8 @@ export default {
       for (const { gid } of (await pool.query(prepared)).rows) await resolve(gid, pool, log.pool);
       assert.deepEqual((await pool.query(prepared)).rows, []);
     }
+    // A coordinator that was only slow must not commit what the cleanup has rolled back.
+    if (side === 'fix') assert.equal(await fixed.decide(log.pool, 'trip:1', 'COMMIT'), 'ROLLBACK');
     const count = 'SELECT count(*) FROM bookings';
     const flightCount = await queryNumber(flights.pool, count);
     assert.equal(flightCount, TRIPS / 2, 'An undecided trip was committed.');

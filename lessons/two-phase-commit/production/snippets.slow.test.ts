@@ -1,5 +1,6 @@
 import { escapeLiteral } from 'pg';
 import { expect, it } from 'vitest';
+import { loseReply } from '#/course/author/faults.fixture';
 import { resetDatabase } from '#/course/author/postgres.fixture';
 import * as broken from './broken';
 import * as fixed from './fixed';
@@ -38,3 +39,25 @@ it('the fixed version leaves a transaction with another format of ID prepared', 
   await expect(fixed.resolve('1_abc_def', db, db)).rejects.toThrow(SyntaxError);
   expect((await db.query("COMMIT PREPARED '1_abc_def'")).command).toBe('COMMIT');
 });
+
+it.each([
+  ['COMMIT', [{ owner: 'Nora' }]],
+  ['ROLLBACK', []],
+] as const)(
+  'a %s whose reply was lost stays final for both the coordinator and the cleanup',
+  async (first, seats) => {
+    const db = await resetDatabase(
+      'CREATE TABLE seats (owner text)',
+      'CREATE TABLE decisions (id text PRIMARY KEY, verb text)',
+      `BEGIN; INSERT INTO seats VALUES ('Nora'); PREPARE TRANSACTION ${escapeLiteral(GID)}`,
+    );
+    const [commit, cleanUp] = [() => fixed.decide(db, 'trip:17', 'COMMIT'), () => fixed.resolve(GID, db, db)];
+    for (const step of first === 'COMMIT' ? [commit, cleanUp] : [cleanUp, commit]) {
+      loseReply(db);
+      await expect(step()).rejects.toThrow('Connection terminated');
+    }
+    expect(await commit()).toBe(first);
+    await cleanUp();
+    expect((await db.query('SELECT owner FROM seats')).rows).toEqual(seats);
+  },
+);

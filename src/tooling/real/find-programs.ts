@@ -11,6 +11,7 @@ const PRODUCTS = {
   },
   Redis: { programs: ['redis-server'], debian: 'redis-server', homebrew: 'redis' },
   etcd: { programs: ['etcd'], debian: 'etcd-server', homebrew: 'etcd' },
+  Prometheus: { programs: ['prometheus'], debian: 'prometheus', homebrew: 'prometheus' },
 };
 export type Product = keyof typeof PRODUCTS;
 

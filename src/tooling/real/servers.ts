@@ -159,3 +159,45 @@ export async function startEtcd(scope: Scope): Promise<[EtcdMember, EtcdMember, 
   };
   return Promise.all([start(plans[0]), start(plans[1]), start(plans[2])]);
 }
+
+export interface PrometheusServer {
+  /** Empty if the build doesn't say. */
+  readonly version: string;
+  /** Returns the labels of each series that a PromQL expression selects now. */
+  query(expression: string): Promise<Record<string, string>[]>;
+}
+
+/** Starts a Prometheus that scrapes a loopback port, and evaluates `rules` (YAML), five times per second. */
+export async function startPrometheus(
+  scope: Scope,
+  rules: string,
+  targetPort: number,
+): Promise<PrometheusServer> {
+  const program = join(findPrograms('Prometheus'), 'prometheus');
+  const folder = scope.createFolder();
+  const config = {
+    global: { scrape_interval: '200ms', evaluation_interval: '200ms' },
+    rule_files: ['rules.yml'],
+    scrape_configs: [{ job_name: 'target', static_configs: [{ targets: [`${HOST}:${targetPort}`] }] }],
+  };
+  writeFileSync(join(folder, 'rules.yml'), rules);
+  // JSON is YAML too.
+  writeFileSync(join(folder, 'config.yml'), JSON.stringify(config));
+  const address = `${HOST}:${await findFreePort()}`;
+  const flags = ['--config.file=config.yml', '--storage.tsdb.path=data', `--web.listen-address=${address}`];
+  const server = scope.spawn(program, flags, { cwd: folder });
+  const get = async <T>(path: string) => {
+    const reply = await fetch(`http://${address}/api/v1/${path}`, { signal: AbortSignal.timeout(5000) });
+    return ((await reply.json()) as { data: T }).data;
+  };
+  const getBuild = () => get<{ version: string }>('status/buildinfo');
+  await waitForStart('Prometheus', server, getBuild);
+  return {
+    version: (await getBuild()).version.replace(/\+.*/, ''),
+    async query(expression) {
+      const path = `query?${new URLSearchParams({ query: expression })}`;
+      const { result } = await get<{ result: { metric: Record<string, string> }[] }>(path);
+      return result.map(({ metric }) => metric);
+    },
+  };
+}

@@ -11,6 +11,7 @@ import {
   type PostgresServer,
   startEtcd,
   startPostgres,
+  startPrometheus,
   startRedis,
 } from './servers';
 
@@ -83,6 +84,12 @@ export class Testbed extends Scope {
     const members = await startEtcd(this);
     this.products.etcd = members[0].version;
     return members;
+  }
+
+  async startPrometheus(rules: string, targetPort: number) {
+    const server = await startPrometheus(this, rules, targetPort);
+    this.products.Prometheus = server.version;
+    return server;
   }
 
   startProxy(targetPort: number) {

@@ -27,7 +27,7 @@ const TESTBED_LIMIT_MS = 10 * 60_000;
 
 program
   .name('npm run test:real --')
-  .description('Runs the lessons’ snippets on throwaway PostgreSQL, Redis and etcd servers.')
+  .description('Runs the lessons’ snippets on throwaway PostgreSQL, Redis, etcd and Prometheus servers.')
   .argument('[lesson...]', 'the lessons to run (default: all)')
   .option('--record', 'renew the recordings that the pages show')
   .parse();

@@ -15,7 +15,7 @@ const recording: Recording = {
   harm: 'rows were lost',
   bug: { harmed: 3, total: 20 },
   fix: { harmed: 0, total: 20 },
-  products: { PostgreSQL: '15.1', Redis: '7.0' },
+  products: { PostgreSQL: '15.1', Prometheus: '', Redis: '7.0' },
   snippets: { 'bug.ts': hashSnippet('bug();'), 'fix.ts': hashSnippet(fix) },
 };
 const files = {
@@ -38,6 +38,7 @@ it('labels each snippet as run, unit-tested or a sketch, and names its client', 
 it.each([
   ['a.sql', 'SELECT 1;', 'Tested on PostgreSQL 15.1.'],
   ['a.ts', "import { Redis } from 'ioredis';", 'Tested on Redis 7.0.'],
+  ['a.yaml', 'groups: []', 'Tested on Prometheus.'],
   ['a.ts', 'await fetch(url);', 'Tested with real servers.'],
 ])('names only the servers that %s talks to: %s', (file, source, label) => {
   const json = JSON.stringify({ ...recording, snippets: { [file]: hashSnippet(source) } });

@@ -27,6 +27,7 @@ const listPackages = (source: string) =>
 /** An experiment also starts servers that a snippet never talks to, such as the database of an HTTP service. */
 function talksTo(product: string, file: string, source: string): boolean {
   if (/\.(sql|ini)$/.test(file)) return product === 'PostgreSQL';
+  if (file.endsWith('.yaml')) return product === 'Prometheus';
   return listPackages(source).some((name) => PRODUCTS_BY_CLIENT[name] === product);
 }
 
@@ -35,7 +36,7 @@ function describeTests(file: string, files: Files, recordings: readonly Recordin
   const products = experiments
     .flatMap((recording) => Object.entries(recording.products))
     .filter(([product]) => talksTo(product, file, files[file] ?? ''))
-    .map((entry) => entry.join(' '));
+    .map((entry) => entry.join(' ').trim());
   if (products.length > 0) return `Tested on ${formatList(products)}.`;
   if (experiments.length > 0) return 'Tested with real servers.';
   const test = files['snippets.test.ts'] ?? files['snippets.slow.test.ts'] ?? '';
