@@ -71,7 +71,7 @@ test('every lesson’s opening has all its controls on a phone’s first screen'
   for (const slug of lessonSlugs) {
     await page.goto(`learn/${slug}/`);
     const controls = getByPart(getByPart(page, 'opening'), 'controls').locator('button, input');
-    await controls.first().waitFor();
+    await controls.first().waitFor({ state: 'attached' });
     await page.evaluate(() => document.fonts.ready);
     const bottom = await controls.evaluateAll((all) =>
       Math.max(...all.map((control) => control.getBoundingClientRect().bottom)),
