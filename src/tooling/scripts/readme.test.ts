@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readCourse } from '#/course/node/read-course';
 import { createReportUrl } from '#/web/pages/lesson/create-report-url';
+import { BROWSER_TARGETS } from '../vite/browser-targets';
 
 const readme = readFileSync('README.md', 'utf8');
 
@@ -19,8 +20,8 @@ test('promises only the lesson’s name in the report of a mistake', () => {
 });
 
 test('names the browsers that the build targets', () => {
-  const config = readFileSync('vite.config.ts', 'utf8');
   const [, ios, chrome, firefox] = /iOS ([\d.]+), Chrome (\d+), Firefox (\d+)/.exec(readme) ?? [];
-  for (const target of [`'ios${ios}'`, `'chrome${chrome}'`, `'firefox${firefox}'`])
-    expect(config).toContain(target);
+  expect(BROWSER_TARGETS).toEqual(
+    expect.arrayContaining([`ios${ios}`, `chrome${chrome}`, `firefox${firefox}`]),
+  );
 });

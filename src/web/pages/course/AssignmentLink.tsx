@@ -13,12 +13,10 @@ export function rememberAssignment(hash: string): void {
 interface Props {
   kind: 'lessons' | 'puzzles';
   slug: string;
-  /** The item's retired ids. */
-  replaces?: readonly string[] | undefined;
 }
 
 /** Renders nothing unless that assignment lists this item. */
-export function AssignmentLink({ kind, slug, replaces = [] }: Props) {
+export function AssignmentLink({ kind, slug }: Props) {
   const hash = useSetting('assignment') ?? '';
   const [address] = findSideTool('teaching')?.otherAddresses ?? [];
   const fields = new URLSearchParams(hash.slice(1).replaceAll('&amp;', '&'));
@@ -28,7 +26,7 @@ export function AssignmentLink({ kind, slug, replaces = [] }: Props) {
       .get(kind)
       ?.replace(/_[^.]*/g, '')
       .split('.') ?? [];
-  if (!address || !ids.some((id) => id === slug || replaces.includes(id))) return null;
+  if (!address || !ids.includes(slug)) return null;
   return (
     <Link
       to={address + hash}

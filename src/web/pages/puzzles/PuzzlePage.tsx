@@ -72,7 +72,7 @@ export function PuzzlePage({ listed, loaded, isGuess }: Props) {
         next={<NextButton to={next.to} label={prefix + next.label} />}
         renderTitle={(title) => <PageTitle>{title}</PageTitle>}
       />
-      <AssignmentLink kind="puzzles" slug={listed.id} replaces={listed.replaces} />
+      <AssignmentLink kind="puzzles" slug={listed.id} />
     </SlimFrame>
   );
 }
