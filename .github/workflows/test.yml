@@ -34,5 +34,5 @@ jobs:
         with:
           node-version: lts/*
           cache: npm
-      - run: sudo apt-get update && sudo apt-get install -y postgresql redis-server etcd-server
+      - run: sudo apt-get update && sudo apt-get install -y postgresql redis-server etcd-server prometheus
       - run: npm run test:real

@@ -23,10 +23,10 @@ export const checklistItems: readonly ChecklistItem[] = [
     code: {
       language: 'js',
       text: `const start = performance.now();
-let result = 'error';
+// A timeout doesn't prove a failure.
+let result = 'unknown';
 try {
-  await pay(order);
-  result = 'ok';
+  result = await pay(order);
 } finally {
   const ms = performance.now() - start;
   console.log('payments', result, ms);
@@ -42,9 +42,11 @@ try {
       'Set a limit for the wait. Until the call is safe to repeat, don’t let your code try again after it.',
     code: {
       language: 'js',
-      text: `await fetch(url, {
+      text: `const reply = await fetch(url, {
   signal: AbortSignal.timeout(1_000),
-});`,
+});
+// The timeout covers the body too.
+const body = await reply.text();`,
     },
     lesson: 'timeouts',
   },
@@ -71,7 +73,8 @@ HAVING count(*) > 1;`,
       'Decide what customers see while the service is down. Then wrap the call in a circuit breaker, for example with opossum in Node.js.',
     code: {
       language: 'js',
-      text: `const breaker = new CircuitBreaker(pay, {
+      text: `// pay must throw after a timeout or a 5xx.
+const breaker = new CircuitBreaker(pay, {
   errorThresholdPercentage: 80,
   volumeThreshold: 20,
 });
