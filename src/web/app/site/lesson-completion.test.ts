@@ -43,7 +43,7 @@ test('a correction in Review finishes the lesson, and the miss before it doesnâ€
   clickButtons('No');
   await expect.poll(isFinished).toBe(true);
   await visit('/course/');
-  expect(readMain()).toMatch(/^Learn\s*1 of \d+ done/);
+  expect(readMain()).toMatch(/How much time do you have\?1 of \d+ done/);
 });
 
 test('the last puzzle finishes the lesson on its own page', async () => {
@@ -87,7 +87,7 @@ test('a restart and a miss take the quizâ€™s tick, and no restart takes the less
   expect(readQuizStatus()).toBe('open');
   clickButtons('Start this lesson again', 'Start again');
   await visit('/course/');
-  expect(readMain()).toMatch(/^Learn\s*1 of \d+ done/);
+  expect(readMain()).toMatch(/How much time do you have\?1 of \d+ done/);
 });
 
 test('Continue leads to where the work goes on', async () => {
