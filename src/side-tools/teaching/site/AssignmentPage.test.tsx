@@ -165,7 +165,7 @@ it('says which questions count, and gives no point for another', async () => {
   answerQuestion('too-slow', '140');
   answerQuestion('balance', 'error');
   await waitForText(
-    `The maximum leaves out 1 retired question. In the quiz, only question ${await numberOf('balance')} counts. Done`,
+    `The maximum leaves out 1 retired question. In the quiz, only question ${await numberOf('balance')} counts. All answered`,
   );
   await waitForText('Your work earns 1 of 1 point.');
   fill('Your name', 'Ann');

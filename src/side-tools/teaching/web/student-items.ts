@@ -67,7 +67,8 @@ function describeQuestions(assigned: AssignedLesson, quiz: readonly Question[]):
 
 function describeAnswers({ grades, retired }: GradedItem, noun: string): string {
   const openCount = grades.filter(({ isOpen }) => isOpen).length;
-  const left = openCount === 0 ? 'Done' : `Left to do: ${openCount} of ${formatCount(grades.length, noun)}`;
+  const left =
+    openCount === 0 ? 'All answered' : `Left to do: ${openCount} of ${formatCount(grades.length, noun)}`;
   if (retired.length === 0) return left;
   return `${left}. You answered ${formatCount(retired.length, noun)} that the quiz no longer has, and that earns no points.`;
 }
