@@ -136,10 +136,7 @@ describe.each([...PLAYGROUNDS, ...LARGER])('the playground of %s', (_, playgroun
 
   it('shows no rate or wait of the requests before a change', () => {
     const session = startSession(playground);
-    const [slider = '', { min, max, defaultValue }] = Object.entries(system.sliders)[0] as [
-      string,
-      Slider,
-    ];
+    const [slider = '', { min, max, defaultValue }] = Object.entries(system.sliders)[0] as [string, Slider];
     session.apply({ type: 'set', slider, value: defaultValue === max ? min : max });
     const isOfRequests = (meter: Meter) =>
       meter.type === 'gauge' ? system.gauges[meter.gauge]?.requestCount : meter.type !== 'wrong';

@@ -53,6 +53,9 @@ export interface LiveAudit {
   readonly plays: CasePlays;
 }
 
+/** Sees each judged try, so that other checks needn't simulate it again. */
+type TryListener = (moves: Try, judge: Judge) => void;
+
 interface AuditSubject {
   readonly system: LivePuzzle;
   readonly module: ProtocolModule;
@@ -90,7 +93,7 @@ function prependRecorded(
   return { ...swept, all: [...first, ...swept.all.filter((moves) => !names.includes(getName(moves)))] };
 }
 
-function audit(subject: AuditSubject, sweep: Sweep): LiveAudit {
+function audit(subject: AuditSubject, sweep: Sweep, onTry?: TryListener): LiveAudit {
   const { system, module, tries, cases } = subject;
   const problems = new Map<string, string>();
   const groups = new Map<string, string[]>();
@@ -99,6 +102,7 @@ function audit(subject: AuditSubject, sweep: Sweep): LiveAudit {
   for (const moves of tries.all) {
     const name = moves.map(getLiveMoveId).join(', ');
     const judge = judgeTry(system, module, moves);
+    onTry?.(moves, judge);
     const result = getLiveResult(system, judge);
     const { isWon, outcome, caseReason: reason, source } = result;
     for (const item of [source, judge.findCase(system.outcomes ?? [])]) shown.add(item);
@@ -145,6 +149,7 @@ const auditFirstGoal = (
   { puzzle, module }: LoadedPuzzle<LivePuzzle>,
   sweep: Sweep,
   recorded: CasePlays,
+  onTry?: TryListener,
 ): LiveAudit =>
   audit(
     {
@@ -158,6 +163,7 @@ const auditFirstGoal = (
       ],
     },
     sweep,
+    onTry,
   );
 
 /** Returns across how many pixels a handle wins, up to `MIN_WINDOW_WIDTH`. `moveBy` is null where it can't go. */
@@ -235,14 +241,15 @@ export function auditHarderGoal(
   };
 }
 
-/** Audits both goals of a puzzle. The counts are those of the first. */
+/** Audits both goals of a puzzle. The counts, and the tries that `onTry` gets, are those of the first. */
 export function auditLive(
   loaded: LoadedPuzzle<LivePuzzle>,
   sweep: Sweep = 'sample',
   recorded: CasePlays = {},
+  onTry?: TryListener,
 ): LiveAudit {
   const { puzzle, module } = loaded;
-  const first = auditFirstGoal(loaded, sweep, recorded);
+  const first = auditFirstGoal(loaded, sweep, recorded, onTry);
   if (!puzzle.harderGoal) return first;
   const { problems, plays } = auditHarderGoal(puzzle, puzzle.harderGoal, module, sweep);
   const entries = Object.entries(plays).map(([wording, tries]) => [HARDER_GOAL_PREFIX + wording, tries]);

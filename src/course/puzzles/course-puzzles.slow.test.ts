@@ -10,8 +10,6 @@ import { auditLive } from './audit-live';
 import { createBreakSearch, startBreak } from './break';
 import { computeSolution } from './compute-solution';
 import { loadCoursePuzzles } from './course-puzzles.fixture';
-import { listAuditedTries } from './list-tries';
-import { judgeTry } from './live';
 import { explore, type Search, type SearchNode } from './solver';
 
 const MAX_UNMERGED_PLAYS = 1_500;
@@ -49,19 +47,30 @@ function countMergedPlays(search: Search, depth: number) {
 
 const recordedPlays = new Map(readCourse('.').slugs.flatMap((slug) => Object.entries(readPlays('.', slug))));
 
-describe.each(await loadCoursePuzzles())('puzzle $puzzle.id', ({ puzzle, module, solution }) => {
+const puzzles = await Promise.all(
+  readCourse('.').slugs.map(async (slug) =>
+    (await loadCoursePuzzles([slug])).map((loaded) => ({ slug, ...loaded })),
+  ),
+);
+
+describe.each(puzzles.flat())('puzzle $puzzle.id', ({ slug, puzzle, module, solution }) => {
   test('has the recorded solution', () => {
     expect(module ? computeSolution(puzzle, module) : solveBrief(puzzle)).toEqual(solution);
   });
   if (module && puzzle.kind === 'live')
-    test('has wins and misses, and shows each of its texts for the recorded tries', () => {
+    // One test, because simulating the tries is most of the work.
+    test('has wins and misses, shows each of its texts, and has lanes that agree with the stage', () => {
+      const recorded = recordedPlays.get(puzzle.id);
       const { problems, plays } = auditLive(
         { puzzle, module, solution },
         'sample',
-        recordedPlays.get(puzzle.id),
+        recorded,
+        (moves, judge) => {
+          expect(findLaneErrors(slug, puzzle, judge), JSON.stringify(moves)).toEqual([]);
+        },
       );
       expect(problems).toEqual([]);
-      expect(plays, 'Record the puzzle again').toEqual(recordedPlays.get(puzzle.id));
+      expect(plays, 'Record the puzzle again').toEqual(recorded);
     });
   if (module && puzzle.kind === 'defend')
     test('shows each of its texts for some defence', () => {
@@ -91,14 +100,4 @@ describe.each(await loadCoursePuzzles())('puzzle $puzzle.id', ({ puzzle, module,
     expect(plain.findIndex(([won]) => won > 0) + 1).toBe(Math.min(4, solution.moves.length));
     expect(countMergedPlays(search, plain.length)).toEqual(plain);
   });
-});
-
-test.each(readCourse('.').slugs)('the lanes of the Live puzzles of %s agree with the stage', async (slug) => {
-  for (const { puzzle, module } of await loadCoursePuzzles([slug])) {
-    if (!module || puzzle.kind !== 'live') continue;
-    for (const moves of listAuditedTries(puzzle, module).all)
-      expect(findLaneErrors(slug, puzzle, judgeTry(puzzle, module, moves)), JSON.stringify(moves)).toEqual(
-        [],
-      );
-  }
 });

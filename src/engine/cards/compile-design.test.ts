@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { parseDesign } from './cases/parse-design.fixture';
 import { compileDesign } from './compile-design';
 import { createDesign } from './designs.fixture';
-import { type Card } from './schema';
+import type { Card } from './schema';
 
 const load = (steps: unknown[], changes: object = {}) =>
   compileDesign(parseDesign(JSON.stringify(createDesign(steps as Card[], changes))));

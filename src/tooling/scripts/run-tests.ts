@@ -11,6 +11,7 @@ import { resolve } from 'node:path';
 import { Argument, Option, program } from 'commander';
 import { readCourse } from '#/course/node/read-course';
 import type { TestScope } from '#/engine/sim/testing/sample.fixture';
+import { COURSE_SCRIPTS, getSharedOutputPath, runCourseScript } from '../vite/run-script';
 import { ensureBrowser } from './browsers.mjs';
 import {
   applyExitCode,
@@ -116,6 +117,19 @@ async function runCli<Entry>(
   };
 }
 
+/** Saves what the builds and the Vitest runs would each compute again from the whole course. */
+async function shareOutputs(verdicts: readonly LessonVerdict[]): Promise<void> {
+  const root = resolve('.');
+  writeFileSync(getSharedOutputPath(root, 'verify'), JSON.stringify(verdicts));
+  const names = Object.keys(COURSE_SCRIPTS) as (keyof typeof COURSE_SCRIPTS)[];
+  await Promise.all(
+    names.map(async (name) =>
+      writeFileSync(getSharedOutputPath(root, name), await runCourseScript(root, name)),
+    ),
+  );
+  process.env.FAULTLINE_VERIFIED_ROOT = root;
+}
+
 /** Searches the whole project for unused code, and for globals that a layer's platform doesn't have. */
 const auditSources = () =>
   runChecks(
@@ -149,12 +163,7 @@ const stages = {
       countVerdicts,
       '--golden=check',
     );
-    if (!lesson) {
-      // The build reads these verdicts instead of verifying the lessons again.
-      const path = prepareReport('verify');
-      writeFileSync(path, JSON.stringify(entries));
-      process.env.FAULTLINE_VERIFICATION = path;
-    }
+    if (!lesson) await shareOutputs(entries);
     const [slowest] = entries.toSorted((a, b) => (b.cpuSeconds ?? 0) - (a.cpuSeconds ?? 0));
     if (slowest?.cpuSeconds)
       console.log(`Slowest lesson: ${slowest.lesson}, ${slowest.cpuSeconds.toFixed(1)} CPU seconds`);
@@ -224,6 +233,8 @@ const selected = new Set(program.args.length > 0 ? program.args : defaultStages)
 if (selected.delete('slow') || slow) for (const stage of SLOW_STAGES) selected.add(stage);
 if (!build) selected.delete('build');
 else if (STAGES_NEEDING_BUILD.some((stage) => selected.has(stage))) selected.add('build');
+// Otherwise the build would verify the lessons by itself, and the sweeps would compute their pictures again.
+if (selected.has('build') && !lesson) selected.add('verify');
 
 function getScope(): TestScope {
   if (exhaustive || lesson) return 'exhaustive';
@@ -235,6 +246,8 @@ mkdirSync(REPORT_DIR, { recursive: true });
 process.env.FAULTLINE_SCOPE = getScope();
 process.env.FAULTLINE_SEED = seed;
 if (lesson) process.env.FAULTLINE_LESSON = lesson;
+// The simulations allocate many short-lived objects, which a larger young generation collects much less often.
+process.env.NODE_OPTIONS = `--max-semi-space-size=128 ${process.env.NODE_OPTIONS ?? ''}`;
 const results = new Map<Stage, Counts & { seconds: number }>();
 
 async function runStage(stage: Stage): Promise<void> {
@@ -249,7 +262,9 @@ async function runStage(stage: Stage): Promise<void> {
 
 // The build reads the verdicts of `verify`, which is the first stage in the foreground.
 const verified = selected.has('verify') ? runStage('verify') : undefined;
-const foregroundStages = ALL_STAGES.filter((stage) => stage !== 'verify' && !BACKGROUND_STAGES.includes(stage));
+const foregroundStages = ALL_STAGES.filter(
+  (stage) => stage !== 'verify' && !BACKGROUND_STAGES.includes(stage),
+);
 
 async function runBackground(): Promise<void> {
   for (const stage of BACKGROUND_STAGES.filter((name) => selected.has(name))) {

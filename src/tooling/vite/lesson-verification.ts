@@ -5,7 +5,7 @@ import { availableParallelism } from 'node:os';
 import { relative, sep } from 'node:path';
 import type { Plugin } from 'vite';
 import { PUZZLE_FILE } from './puzzle-modules.ts';
-import { BACKGROUND_DELAY_MS, runScript } from './run-script.ts';
+import { BACKGROUND_DELAY_MS, getSharedOutputPath, hasSharedOutputs, runScript } from './run-script.ts';
 
 /** `pictures` checks only what the build has to compute anyway. */
 type Scope = 'all' | 'pictures';
@@ -55,6 +55,7 @@ export async function loadVerifiedPictures(root: string, slug: string): Promise<
 
 /** Computes a lesson's pictures without verifying the rest of it. Leaves out those that cannot be computed. */
 export async function computePictures(root: string, slug: string): Promise<Record<string, unknown>> {
+  if (hasSharedOutputs(root)) return loadVerifiedPictures(root, slug);
   return collectPictures(await verifyLesson(root, 'pictures', slug), slug);
 }
 
@@ -64,8 +65,9 @@ const collectPictures = (results: readonly ItemResult[], slug: string) =>
   );
 
 function loadResults(root: string, scope: Scope = 'all'): Promise<ItemResult[]> {
-  const { FAULTLINE_VERIFICATION: reportPath } = process.env;
-  cachedResults ??= reportPath ? readFile(reportPath, 'utf8').then(JSON.parse) : verifyCourse(root, scope);
+  cachedResults ??= hasSharedOutputs(root)
+    ? readFile(getSharedOutputPath(root, 'verify'), 'utf8').then(JSON.parse)
+    : verifyCourse(root, scope);
   return cachedResults;
 }
 

@@ -1,11 +1,11 @@
 /** Generates `virtual:search-passages`, the text for the search. */
 
 import type { Plugin } from 'vite';
-import { runScript } from './run-script.ts';
+import { runCourseScript } from './run-script.ts';
 
 const DEV_PATH = '/__search-passages';
 
-const printPassages = (root: string) => runScript(root, ['src/tooling/scripts/print-passages.ts']);
+const printPassages = (root: string) => runCourseScript(root, 'passages');
 
 export function searchPassages(): Plugin {
   let root = '.';
