@@ -1,6 +1,5 @@
 /** Counts the trace entries that a session keeps alive, which finds a judge that never forgets some requests. */
 
-import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { cross, range } from 'd3-array';
@@ -42,7 +41,7 @@ it.each(selected)(
       return { session, watched };
     });
     // A weak reference holds its target until the task ends.
-    await setImmediate();
+    await new Promise((resolve) => setImmediate(resolve));
     collectGarbage();
     for (const { session, watched } of cases)
       for (const [row, entries] of watched.entries())
