@@ -84,6 +84,26 @@ function explainReadOfFailedWrite(
   return null;
 }
 
+/** Explains a read that has a written value in another form, as a text or inside an object. Otherwise returns null. */
+function explainOtherForm({ operations }: History, object: ObjectName, counterexample: readonly number[]) {
+  const written = operations.flatMap(getWrittenValues).map(({ value }) => value);
+  const reads = counterexample.flatMap((index) =>
+    getReadValues(operations[index] as HistoryOperation, object),
+  );
+  for (const { value } of reads) {
+    if (written.some((other) => jsonEquals(other, value))) continue;
+    const parts = (isJsonObject(value) ? Object.values(value) : [value]).filter(
+      (part) => typeof part !== 'object',
+    );
+    const similar = written.find(
+      (other) => typeof other !== 'object' && parts.map(String).includes(String(other)),
+    );
+    if (similar !== undefined)
+      return `If ${JSON.stringify(value)} stands for the written value ${JSON.stringify(similar)}, record both in the same form, and check again.`;
+  }
+  return null;
+}
+
 /** Reports a read of a counter or set that every model forbids. Returns null if there is none. */
 function checkImpossibleRead(history: History, object: ObjectName): CheckResult | null {
   const index = findImpossibleRead(history, object);
@@ -159,6 +179,7 @@ export function checkRecordedHistory(
     if (weakerModelHint) sentences.push(weakerModelHint);
   }
   if (GUARANTEES_BY_MODEL[model]?.every(holds)) sentences.push(CHECKED_ALONE);
-  if (initialHint !== null) sentences.push(initialHint);
+  const recordingHint = explainOtherForm(history, object, operations) ?? initialHint;
+  if (recordingHint !== null) sentences.push(recordingHint);
   return { ...checkResult, reason: sentences.join(' ') };
 }

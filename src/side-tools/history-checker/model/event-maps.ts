@@ -12,7 +12,7 @@ import { QUERY_TYPES } from './operation-types';
 import type { OperationEvent } from './pair-events';
 import { ParseError } from './parse-error';
 import type { ParseOptions } from './parse-options';
-import { normalizeTimes } from './precise-numbers';
+import { findOtherUnit, normalizeTimes, OTHER_UNIT_REASON } from './precise-numbers';
 import { isNemesis, isNil, readCall, validateLockValue } from './read-call';
 import {
   createFieldReader,
@@ -65,7 +65,9 @@ function mayMatter(name: string, events: readonly ClientEvent[]): boolean {
 function readOrder(events: readonly ClientEvent[], field: 'time' | 'index'): readonly number[] | null {
   const name = events.find(({ fields }) => fields.names[field] !== undefined)?.fields.names[field];
   if (name === undefined) return null;
-  const { times } = normalizeTimes(events.map(({ fields }) => fields.values[field] ?? null));
+  const written = events.map(({ fields }) => fields.values[field] ?? null);
+  events[findOtherUnit(written)]?.refuse(OTHER_UNIT_REASON);
+  const { times } = normalizeTimes(written);
   events[times.indexOf(null)]?.refuse(
     `${quote(name)} is missing, or is no number or ISO date. Give it to every event, or to none.`,
   );

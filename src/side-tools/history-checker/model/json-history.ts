@@ -11,16 +11,17 @@ import { inferOperationKeys } from './infer-keys';
 import { describeReplies, type InterpretedOperation, interpretReply } from './interpret-reply';
 import { type JsonDocument, type JsonPath, parseJsonDocument } from './json-parser';
 import { isJsonObject } from './json-values';
-import { normalizeWord, QUERY_TYPES } from './operation-types';
+import { getOperationType, normalizeWord, OPERATION_TYPES, QUERY_TYPES } from './operation-types';
 import { getLineNumbers, MAX_OPERATIONS, ParseError } from './parse-error';
 import type { ParseOptions } from './parse-options';
-import { isTime, normalizeTimes } from './precise-numbers';
+import { findOtherUnit, isTime, normalizeTimes, OTHER_UNIT_REASON } from './precise-numbers';
 import { type Call, isNemesis, isNil, readCall, validateLockValue } from './read-call';
 import {
   createFieldReader,
   createIgnoreChoice,
   describeUnknownField,
   isIntervalName,
+  isLabelName,
   quote,
   type RecordFields,
   type Refuse,
@@ -42,6 +43,16 @@ type HeaderField = keyof typeof HEADER_NAMES;
 
 const getHeaderField = (name: string) =>
   (Object.keys(HEADER_NAMES) as HeaderField[]).find((field) => HEADER_NAMES[field].test(normalizeWord(name)));
+
+/** Recognizes a list of records that name an operation, also if it is grouped under other names. */
+function hasOperation(json: Json | undefined, depth = 3): boolean {
+  if (typeof json !== 'object' || json === null || depth === 0) return false;
+  return Object.entries(json).some(([name, value]) =>
+    typeof value === 'string'
+      ? depth < 3 && isLabelName(name) && OPERATION_TYPES.has(getOperationType(value).type)
+      : hasOperation(value, depth - 1),
+  );
+}
 
 interface Header {
   readonly declared: Declarations;
@@ -87,11 +98,16 @@ function parseHeader(
     names.name,
     names.replicas,
   ].map((each) => (each === undefined ? undefined : json[each]));
+  const section = Object.keys(json).find(
+    (each) => each !== names.ops && each !== names.initial && hasOperation(json[each]),
+  );
+  if (section !== undefined)
+    refuse(`${quote(section)} holds operations. Put all operations in one list, called ops.`, section);
   if (!Array.isArray(records))
     return refuse('ops is missing or is no list. Put all operations in one list, called ops.', names.ops);
   const [unknownName] = unknownNames;
   if (unknownName !== undefined) {
-    const reason = `The field ${quote(unknownName)} is unknown, and the verdict may depend on it. Rename it to initial, model, replicas or name. Or ignore it, if it is none of these.`;
+    const reason = `The field ${quote(unknownName)} is unknown, and the verdict may depend on it. Rename it to initial, model, replicas or name. Or remove it, if it is none of these.`;
     refuse(reason, unknownName, [createIgnoreChoice(unknownNames, options)]);
   }
   if (name !== undefined && typeof name !== 'string') return refuse('name is a text.', names.name);
@@ -170,6 +186,13 @@ function readOperationRecords(
     );
     if (!isTime(values.end) && values.end !== null && (values.end !== undefined || call.type === 'ok'))
       refuse('end is missing, or is no number or ISO date. Write null if no reply was ever seen.', names.end);
+    const isStatedOk =
+      call.type === 'ok' && [values.status, values.phase, values.flag].some((each) => !isNil(each));
+    if (isStatedOk && values.end === null && !declared.isExport)
+      refuse(
+        'It is recorded as ok, but has no end. Give the time of its reply, or record it as unknown.',
+        names.end,
+      );
     if (isUnanswered)
       return {
         index,
@@ -197,9 +220,9 @@ function readOperationRecords(
 function parseOperations(header: Header, options: ParseOptions, document: JsonDocument): ParsedHistory {
   const { declared, recordsPath, getInitialOffset } = header;
   const records = readOperationRecords(header, options, document);
-  const { times, baseTime } = normalizeTimes(
-    records.flatMap(({ fields: { values } }) => [values.start ?? null, values.end ?? null]),
-  );
+  const written = records.flatMap(({ fields: { values } }) => [values.start ?? null, values.end ?? null]);
+  if (!declared.isExport) records[Math.floor(findOtherUnit(written) / 2)]?.refuse(OTHER_UNIT_REASON);
+  const { times, baseTime } = normalizeTimes(written);
   const getOffset = (i: number, member?: 'type' | 'value') => {
     const { index, fields } = records[i] as OperationRecord;
     const name = member && fields.names[member === 'type' ? 'f' : member];

@@ -67,6 +67,34 @@ function parseTime(value: Json): Decimal | null {
 
 export const isTime = (value: Json | undefined): boolean => value !== undefined && parseTime(value) !== null;
 
+/** Returns 0 for a Unix time of the years 2001 to 2096 in seconds, 1 in milliseconds, and so on. Otherwise -1. */
+function getEpochUnit(value: Json): number {
+  const time = typeof value === 'number' ? null : parseTime(value);
+  const size = time ? Number(`${time.digits}e${time.power}`) : Number(value);
+  return [1, 1e3, 1e6, 1e9].findIndex((perSecond) => size >= 1e9 * perSecond && size < 4e9 * perSecond);
+}
+
+/**
+ * Finds Unix times in different units, which would put one client decades before another.
+ * @param values Null for a missing time.
+ * @returns The index of the first time in a second unit, or -1.
+ */
+export function findOtherUnit(values: readonly Json[]): number {
+  let firstUnit: number | undefined;
+  let found = -1;
+  for (const [index, value] of values.entries()) {
+    if (value === null) continue;
+    const unit = getEpochUnit(value);
+    if (unit < 0) return -1;
+    firstUnit ??= unit;
+    if (unit !== firstUnit && found < 0) found = index;
+  }
+  return found;
+}
+
+export const OTHER_UNIT_REASON =
+  'Its time is in another unit than the earlier ones, such as seconds beside milliseconds. Give all times in one unit.';
+
 interface NormalizedTimes {
   /** The converted times, in input order; null for invalid ones. */
   readonly times: readonly (number | null)[];

@@ -69,7 +69,7 @@ const isTransaction = (value: Json | undefined): boolean =>
   value.length > 0 &&
   value.every((step) => Array.isArray(step) && /^:?(?:r|w|read|write|append)$/.test(String(step[0])));
 
-/** Refuses a field, and offers to ignore it. */
+/** Refuses a field. It offers to ignore only a key, because the others say what was asked or answered. */
 type RefuseField = (field: keyof RecordFields['names'], reason: string) => never;
 
 /** Returns the value, and what `result` says about the outcome, if that is what it holds. */
@@ -115,7 +115,7 @@ function readValue(f: string, { values, names }: RecordFields, refuseField: Refu
   const rule =
     f === 'cas'
       ? 'The result of a cas is true or false.'
-      : `The checker has no rule for what this ${f} returns.`;
+      : `The checker has no rule for what this ${f} returns. If it changed one value into another, record it as a cas from the old value to the new.`;
   return refuseField('result', `which can’t be checked. ${rule} If it failed, write "outcome": "failed".`);
 }
 
@@ -133,9 +133,8 @@ export function readCall(
   const { values, names } = fields;
   const refuseField: RefuseField = (field, reason) => {
     const name = names[field] as string;
-    return refuse(`${quote(name)} is ${quote(values[field])}, ${reason}`, name, [
-      createIgnoreChoice([name], options),
-    ]);
+    const choices = field === 'key' ? [createIgnoreChoice([name], options)] : [];
+    return refuse(`${quote(name)} is ${quote(values[field])}, ${reason}`, name, choices);
   };
   const { process, phase = 'return', key } = values;
   if (typeof process !== 'string' && typeof process !== 'number')
@@ -147,7 +146,7 @@ export function readCall(
     values.f ??
     (phase === 'invoke' ? undefined : previousF) ??
     (isTransaction(values.value) ? 'txn' : undefined);
-  if (name === undefined) return refuse('It names no operation. Add "f", with a name such as "read".');
+  if (name === undefined) return refuse('It names no operation. Add "op", with a name such as "read".');
   const { type: f, defaultValue } = getOperationType(name);
   const read = readValue(f, fields, refuseField);
   let value = normalizeValue(

@@ -82,7 +82,7 @@ export const createIgnoreChoice = (names: readonly string[], { ignore = [] }: Pa
 });
 
 export const describeUnknownField = (name: string): string =>
-  `The field ${quote(name)} is unknown, and the verdict may depend on it. Rename it to process, type, key, value, result, outcome, start, end or time. Or ignore it, if it is none of these.`;
+  `The field ${quote(name)} is unknown, and the verdict may depend on it. Rename it to process, type, key, value, result, outcome, start, end or time. If it holds such fields, move them up a level. If it is none of these, remove it.`;
 
 interface NameMeaning {
   readonly field: keyof typeof FIELD_NAMES | 'harmless' | 'unknown';
@@ -103,6 +103,9 @@ function interpretName(name: string): NameMeaning {
 
 /** Returns true for a name of an operation's start or end. */
 export const isIntervalName = (name: string): boolean => ['start', 'end'].includes(interpretName(name).field);
+
+/** Returns true for a field that can name an operation. */
+export const isLabelName = (name: string): boolean => interpretName(name).field === 'label';
 
 /** Porcupine and many papers call an operation's times `call` and `return`, or `invoke` and `response`. */
 const isReturnTime = (

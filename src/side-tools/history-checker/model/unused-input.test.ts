@@ -6,6 +6,7 @@ import { serializeHistory } from '#/engine/run-export/serialize-history';
 import { checkRecordedHistory } from './check-recorded-history';
 import { checkText } from './check-text.fixture';
 import { parseInput } from './parse-input';
+import { getWarnings } from './parse-options';
 
 const json = JSON.stringify;
 /** Operations of different processes, one after another. */
@@ -371,4 +372,70 @@ const OWN_FORMATS: readonly (readonly [bad: string, good: string, text: string])
 it.each(OWN_FORMATS)('tells %s from %s in a user’s own JSON (%#)', (bad, good, text) => {
   expect(checkText(text.replace('$', bad))).toMatchObject({ verdict: 'violated' });
   expect(checkText(text.replace('$', good))).toMatchObject({ verdict: 'ok' });
+});
+
+describe('what a hurried user does', () => {
+  const staleRead = { type: 'read', value: null };
+
+  it.each(
+    Object.entries({
+      'Unix times in two units': [
+        /Operation 2: .*another unit/,
+        ops({ ...write, start: 1.7e12, end: 1.7e12 + 9 }, { ...staleRead, start: 1.7e9 + 1, end: 1.7e9 + 2 }),
+      ],
+      'a date beside Unix seconds, in events': [
+        /Entry 3: .*another unit/,
+        events(
+          [{ f: 'write', value: 1, time: '2025-03-01T10:00:00Z' }, { time: '2025-03-01T10:00:01Z' }],
+          [
+            { f: 'read', time: 1_740_823_202 },
+            { value: null, time: 1_740_823_203 },
+          ],
+        ),
+      ],
+      'a confirmed write without an end': [
+        /ok, but has no end/,
+        ops({ ...write, status: 'ok', end: null }, staleRead),
+      ],
+      'what an increment returned': [/"result" is 1/, ops({ type: 'add', value: 1, result: 1 })],
+      'an unknown status': [
+        /"status" is "Undone"/,
+        ops({ ...write, status: 'Undone' }, { type: 'read', value: 1 }),
+      ],
+      'a second list of operations': [
+        /"finalReads" holds operations/,
+        json({ ops: inTurn(write), finalReads: inTurn(staleRead) }),
+      ],
+      'operations by client': [/"clients" holds operations/, json({ clients: { ann: inTurn(write) } })],
+    } as const),
+  )('refuses %s, and doesn’t offer to ignore it', (_, [reason, text]) => {
+    const parsed = parseInput(text);
+    assert(!parsed.ok);
+    expect(parsed.reason).toMatch(reason);
+    expect(parsed.choices ?? []).toEqual([]);
+  });
+
+  it('reads nanoseconds since a test began, of which some look like Unix times', () => {
+    const times = [5e8, 2e9, 3e9, 2e12];
+    const text = ops(
+      { ...write, start: times[0], end: times[1] },
+      { ...staleRead, start: times[2], end: times[3] },
+    );
+    expect(checkText(text).verdict).toBe('violated');
+  });
+
+  it('warns beside the verdict of each ignored field', () => {
+    const parsed = parseInput(ops({ ...write, applied: false }), { ignore: ['applied'] });
+    assert(parsed.ok);
+    expect(getWarnings(parsed.histories[0]?.remarks ?? [])).toEqual([
+      expect.stringContaining('ignores "applied"'),
+    ]);
+  });
+
+  it.each([['1'], [{ value: 1, version: 7 }]])(
+    'points out that a read of %j may be the written 1',
+    (value) => {
+      expect(checkText(ops(write, { type: 'read', value })).text).toContain('stands for the written value 1');
+    },
+  );
 });

@@ -136,6 +136,12 @@ function hasEmptyStringDefault({ operations }: History, object: ObjectName): boo
   return object === 'kv' && results.includes('') && !results.includes(null);
 }
 
+function describeIgnored({ ignore = [] }: ParseOptions): ParseRemark[] {
+  if (ignore.length === 0) return [];
+  const text = `As you asked, the check ignores ${formatList(ignore.map(quote))}. If that holds a key, a time, an outcome or an answer, the verdict may be wrong.`;
+  return [{ text, isWarning: true }];
+}
+
 /**
  * Resolves the object type and the initial value, and validates the history against them.
  * @throws {ParseError}
@@ -145,8 +151,9 @@ export function validateHistory(
   declared: Declarations,
   options: ParseOptions,
   offsets: HistoryOffsets,
-  remarks: readonly ParseRemark[] = [],
+  readerRemarks: readonly ParseRemark[] = [],
 ): ParsedHistory {
+  const remarks = [...describeIgnored(options), ...readerRemarks];
   const { name, replicas } = declared;
   const history: History = {
     name,

@@ -66,7 +66,7 @@ function ParseErrorNotice({ error, sourceLabel, onChoose }: ParseErrorNoticeProp
     >
       <p>
         {isUnsupported ? '' : `${sourceLabel}, line ${line}, column ${column}: `}
-        {reason} Your drawing has not changed.
+        {reason} Your drawing has not changed, and the verdicts are still about it.
       </p>
       {!isUnsupported && excerpt.text.trim() !== '' && (
         <pre translate="no" className={styles.excerpt} aria-hidden="true">
