@@ -45,6 +45,17 @@ const samples: Record<string, ReactNode> = {
       x
     </ui.Dialog>
   ),
+  confirm: (
+    <ui.ConfirmButton
+      label="Restart"
+      question="Restart?"
+      cancelLabel="No"
+      confirmLabel="Yes"
+      onConfirm={noop}
+    >
+      x
+    </ui.ConfirmButton>
+  ),
   menu: <ui.Menu label="Node" items={[{ heading: 'h' }, { id: 'x', label: 'X', onSelect: noop }]} />,
   popover: <ui.Popover label="More">{(close) => <ui.Button onClick={close}>Close</ui.Button>}</ui.Popover>,
   disclosure: <ui.Disclosure summary="More">x</ui.Disclosure>,

@@ -36,10 +36,10 @@ it('sorts and groups without regard to case, with digits first', () => {
 });
 
 it.each([
-  ['part of a term', 'FENCING', ['fencing token']],
+  ['part of a term', 'FENCING', ['fencing', 'fencing token']],
   ['a synonym', 'lww', ['last writer wins']],
   ['other punctuation', 'compare and set', ['compare-and-set']],
-  ['a term, without the definitions that mention it', 'saga', ['saga']],
+  ['a term, without the definitions that mention it', 'saga', ['saga', 'saga log']],
   ['a definition, if no name matches', 'Deutsch', ['fallacies of distributed computing']],
   ['an unknown word', 'xylophone', []],
 ])('filters by %s', (_what, query, terms) => {
