@@ -156,7 +156,7 @@ test('a cut-off link says so, and a title without spaces fits a phone', async ({
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(`assignment/#v=2&title=${'W'.repeat(80)}&lessons=cap`);
   await expect(page.getByText('This link is damaged')).toBeVisible();
-  const lesson = page.getByRole('link', { name: /Left to do: .* questions$/ });
+  const lesson = page.getByRole('link', { name: /Left to do: .* questions?$/ });
   await expect(lesson).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
   await lesson.click();
