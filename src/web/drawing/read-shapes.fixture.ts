@@ -89,14 +89,17 @@ export const listTexts = (shapes: readonly Shape[]) => flatten(shapes).filter((i
 export const listSegments = (shapes: readonly Shape[]): Segment[] =>
   flatten(shapes).flatMap((item) => ('parts' in item ? item.parts.flatMap((part) => pairs(part)) : []));
 
-/** Applies the even-odd rule. */
-const isInside = ([x, y]: Point, { parts }: PaintedPath): boolean =>
-  parts
-    .flatMap((part) => pairs([...part, ...part.slice(0, 1)]))
-    .filter(([a, b]) => a[1] > y !== b[1] > y && x < a[0] + ((y - a[1]) / (b[1] - a[1])) * (b[0] - a[0]))
-    .length %
-    2 ===
-  1;
+/** Applies the even-odd rule. The sweep of overlaps calls this for each text and path of every frame. */
+function isInside([x, y]: Point, { parts }: PaintedPath): boolean {
+  let crossings = 0;
+  for (const part of parts)
+    for (let i = 0; i < part.length; i++) {
+      const a = part[i] as Point;
+      const b = part[(i + 1) % part.length] as Point;
+      if (a[1] > y !== b[1] > y && x < a[0] + ((y - a[1]) / (b[1] - a[1])) * (b[0] - a[0])) crossings++;
+    }
+  return crossings % 2 === 1;
+}
 
 /** Returns each text with its WCAG contrast in the worse theme, after all fills below and above its middle. */
 export function measureContrasts(shapes: readonly Shape[], background: Colour) {
