@@ -23,6 +23,9 @@ async function removePopover(context: BrowserContext): Promise<void> {
   });
 }
 
+// A page that a test has just opened may still be loading.
+test.afterEach(({ context }) => context.unrouteAll({ behavior: 'ignoreErrors' }));
+
 const getOpenPopover = (page: Page) => page.locator('[p0pover][class*=":p0pover-open"]');
 const getMainNav = (page: Page) => page.getByRole('navigation', { name: 'Main' });
 
