@@ -14,6 +14,9 @@ import { create } from 'zustand';
 
 /** A region is in sight while it reaches into this middle band of the window. */
 const BAND_MARGIN = '-35% 0px';
+/** In a window taller than this many pixels, a region at the top may never reach the middle. */
+const TALL_WINDOW = 1200;
+const TALL_BAND_MARGIN = '-200px 0px -35%';
 /** Beyond this, a region's canvases are hidden. The margin brings them back before they scroll into the window. */
 const OFFSCREEN_MARGIN = '15% 0px';
 
@@ -53,7 +56,7 @@ export function ActiveRegion({ children }: { children: ReactNode }) {
         const isCovered = document.fullscreenElement?.contains(ref.current) === false;
         setCandidate(id, !isCovered && (entries.at(-1)?.isIntersecting ?? false));
       },
-      { rootMargin: BAND_MARGIN },
+      { rootMargin: innerHeight > TALL_WINDOW ? TALL_BAND_MARGIN : BAND_MARGIN },
     );
     // A region that was touched at the window's edge has never been in the band.
     const viewport = new IntersectionObserver((entries) => {
