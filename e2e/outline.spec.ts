@@ -41,11 +41,15 @@ for (const [slug, viewport] of sampleLessonVariants([PHONE, LAPTOP, DESKTOP], 9)
       await getByPart(frame, 'panel').or(getByPart(frame, 'playground')).waitFor();
       const { y, height } = await getBox(frame);
       expect(y, id).toBeGreaterThanOrEqual(header.height);
-      expect(y + height, id).toBeLessThanOrEqual(viewport.height);
+      // Free play has its further controls below the window. `playground.spec.ts` checks what is in sight.
+      if (id !== 'sandbox') expect(y + height, id).toBeLessThanOrEqual(viewport.height);
       await expect(outline(page).locator('[aria-current]')).toHaveAttribute('href', `#${id}`);
       expect(await getBox(page.getByRole('banner'))).toEqual(header);
     }
-    const boxes = await Promise.all((await page.locator('[data-wide]:visible').all()).map(getBox));
+    // The playground also takes the outline's room.
+    const boxes = await Promise.all(
+      (await page.locator('[data-wide]:not(#sandbox):visible').all()).map(getBox),
+    );
     expect(new Set(boxes.map(({ x, width }) => `${Math.round(x)} ${Math.round(width)}`)).size).toBe(1);
     // On a phone, figures reach further out than the text.
     if (viewport !== PHONE) expect((await getBox(page.locator('#what-to-remember'))).x).toBe(boxes[0]?.x);

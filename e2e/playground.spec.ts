@@ -1,6 +1,7 @@
 // A playground in a real browser. What it says is tested beside its protocol, and its player in src/web/playground.
 
 import { existsSync } from 'node:fs';
+import type { Locator } from '@playwright/test';
 import { button, getByPart, waitForPage, watchClipboard } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { startIsolatedSite } from './support/isolated-site';
@@ -9,49 +10,89 @@ import { selectTheme } from './support/themes';
 import { touch } from './support/touch';
 
 const PANEL = '[data-part=playground]';
-/** What the header leaves of the phone's window. */
-const MAX_PHONE_HEIGHT = 612;
 const slugs = lessonSlugs.filter((slug) =>
   existsSync(new URL(`../lessons/${slug}/playground.ts`, import.meta.url)),
 );
+const getCard = (page: Page, row: string) => page.locator(`[data-row=${row}]`);
 const bars = (page: Page, row: string, status: string) =>
-  page.locator(`[data-row=${row}] [data-status=${status}]`);
+  getCard(page, row).locator(`[data-status=${status}]`);
+const getStep = (panel: Locator) => panel.locator('[aria-current=step]');
 
 async function open(page: Page, address: string) {
   await page.goto(address);
   await waitForPage(page);
   const panel = page.locator(PANEL);
-  await button(panel, 'Run faster').click();
+  await panel.waitFor();
   return panel;
 }
 
-test('a learner meets a goal by keyboard, and it is saved', { tag: '@firefox' }, async ({ page, axe }) => {
-  const panel = await open(page, 'learn/pacelc/#sandbox');
-  await panel.getByRole('slider', { name: 'Delay to Singapore' }).press('End');
-  await expect(getByPart(panel, 'goal')).toContainText('Done 1 of 3');
-  await expect(getByPart(panel, 'caption-text')).toContainText(/Singapore gave up after 790\sms/);
-  await expect(panel.getByRole('slider', { name: 'Delay to Singapore' })).toBeFocused();
-  await axe('a win', PANEL);
-  await button(panel, 'Show details').press('Enter');
-  await expect(getByPart(panel, 'why')).toBeFocused();
-  await expect(getByPart(panel, 'why-text')).toContainText(/Singapore gave up after 790\sms/);
-  await axe('an explanation', PANEL);
+/** The parts that a learner must see together. */
+async function expectInSight(panel: Locator): Promise<void> {
+  const parts = [
+    getByPart(panel, 'stage'),
+    getByPart(panel, 'controls').locator('input, button'),
+    getByPart(panel, 'numbers'),
+    button(panel, /^(Pause|Run)$/),
+  ];
+  for (const part of parts) await expect(part.first()).toBeInViewport({ ratio: 0.95 });
+}
+
+test('a learner guesses, drags and follows a request by keyboard', { tag: '@firefox' }, async ({
+  page,
+  axe,
+}) => {
+  const panel = await open(page, 'learn/linearizability/#sandbox');
+  await expect(getByPart(panel, 'stage')).toHaveCount(2);
+  await axe('a guess', PANEL);
+  await button(panel, 'Yes, on any link').press('Enter');
+  const slider = panel.getByRole('slider');
+  await expect(slider).toBeFocused();
+  await slider.press('End');
+  await expect(getByPart(getCard(page, 'wait'), 'numbers')).toContainText('100 impossible answers');
+  await expect(getByPart(panel, 'question')).toContainText('Not “Yes, on any link”');
+  await expect(slider).toBeFocused();
+  await button(panel, 'See why').press('Enter');
+  await expect(getByPart(panel, 'why-text')).toContainText('although Carol had read');
+  await axe('a conclusion', PANEL);
+  await button(panel, 'Follow it').press('Enter');
+  await expect(getByPart(panel, 'why-text')).toContainText('goes from Alice to A');
+  await expect(button(panel, 'Next')).toBeFocused();
   await page.keyboard.press('Escape');
-  await expect(page.locator('[data-row=two] [data-part=strip]')).toBeFocused();
+  await expect(getByPart(panel, 'why')).toBeHidden();
   await page.reload();
-  await expect(getByPart(panel, 'goal')).toContainText('Goal 2 of 3');
+  await expect(getStep(panel)).toHaveText('Step 2');
+  await button(panel, 'Step 3').press('Enter');
+  await page.reload();
+  await expect(getStep(panel)).toHaveText('Step 3');
 });
 
-test('a link opens the settings, and a damaged one the usual ones', async ({ page, axe }) => {
+test('a double click skips neither a step nor its guess', async ({ page }) => {
+  const panel = await open(page, 'learn/linearizability/#sandbox');
+  await panel.getByRole('slider').press('End');
+  await button(panel, 'See why').dblclick();
+  await expect(getByPart(panel, 'why')).toBeVisible();
+  await button(panel, 'Next step').dblclick();
+  await expect(getStep(panel)).toHaveText('Step 2');
+  await expect(button(panel, 'An error')).toBeVisible();
+  await button(panel, /^Step 1/).click();
+  await expect(button(panel, 'Not at all')).toBeVisible();
+});
+
+test('a link opens the settings, a damaged one the usual ones, and a reload keeps them', async ({
+  page,
+  axe,
+}) => {
   const readClipboard = await watchClipboard(page);
   const panel = await open(page, 'learn/cap/?playground=delay:55#sandbox');
   await expect(page.getByText('This link’s settings are damaged')).toBeVisible();
+  await button(panel, 'Free play').click();
   await button(panel, 'Cut the link A–B').click();
   await button(panel, 'Crash C').click();
   await button(panel, 'More').click();
   await page.getByRole('menuitem', { name: 'Copy link' }).click();
-  await expect.poll(readClipboard).toContain('?playground=row:all,cut:A-B,crash:C');
-  await open(page, await readClipboard());
+  await expect.poll(readClipboard).toContain('?playground=row:any,cut:A-B,crash:C');
+  expect(page.url()).toBe(await readClipboard());
+  await page.reload();
   await expect(button(panel, 'Restart C')).toBeVisible();
   await expect(bars(page, 'any', 'wrong').first()).toBeVisible();
   await expect(bars(page, 'majority', 'error').first()).toBeVisible();
@@ -60,44 +101,74 @@ test('a link opens the settings, and a damaged one the usual ones', async ({ pag
   await axe('the dark theme', PANEL);
 });
 
+for (const hasWorker of [true, false])
+  test(`free play measures its curves ${hasWorker ? 'in a worker' : 'without a worker'}`, {
+    tag: '@firefox',
+  }, async ({ page }) => {
+    if (!hasWorker) await page.addInitScript(() => Reflect.deleteProperty(window, 'Worker'));
+    const panel = await open(page, 'playground/?playground=delay:120#linearizability');
+    await button(panel, 'Curves').click();
+    await expect(getByPart(panel, 'caption')).toContainText('per 100 requests');
+    await expect(getByPart(getCard(page, 'own'), 'numbers')).toContainText('33 impossible');
+    const stage = getByPart(panel, 'stage-text').first();
+    await expect(stage).not.toHaveText((await stage.textContent()) ?? '');
+  });
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true });
 
   for (const slug of slugs)
-    test(`the playground of ${slug} follows a finger, and fits its box`, async ({ page }) => {
-      const panel = await open(page, `learn/${slug}/#sandbox`);
-      // Or else the drag could meet a goal, which shows the slider’s value at that request.
-      await button(panel, 'Pause').click();
+    test(`the playground of ${slug} follows a finger, and shows its parts together`, async ({ page }) => {
+      const panel = await open(page, `learn/${slug}/?playground=step:2#sandbox`);
+      const getStageHeight = async () => (await getByPart(panel, 'stage').boundingBox())?.height;
+      const stageHeight = await getStageHeight();
       const slider = panel.getByRole('slider').first();
       const before = await slider.inputValue();
-      await touch(slider, 0.15, { x: 90, y: 0 });
+      await touch(slider, 0.15, { x: 60, y: 0 });
       await expect(slider).not.toHaveValue(before);
-      const getHeight = async (selector: string) => (await page.locator(selector).boundingBox())?.height ?? 0;
-      const [height, stageHeight] = [await getHeight(PANEL), await getHeight(`${PANEL} [data-part=stage]`)];
-      expect(height).toBeLessThanOrEqual(MAX_PHONE_HEIGHT);
-      await getByPart(panel, 'strip').filter({ visible: true }).tap();
+      await button(panel, 'Free play').tap();
+      await getByPart(page, 'playground-box').evaluate((box) => box.scrollIntoView({ behavior: 'instant' }));
+      await expectInSight(panel);
+      await getByPart(panel, 'strip').first().tap();
       await expect(getByPart(panel, 'why-text')).toBeInViewport({ ratio: 1 });
-      expect([await getHeight(PANEL), await getHeight(`${PANEL} [data-part=stage]`)]).toEqual([
-        height,
-        stageHeight,
-      ]);
-      for (const goal of [2, 3]) {
-        await button(getByPart(panel, 'goal'), /^(Skip|Next goal)$/).tap();
-        await expect(getByPart(panel, 'goal')).toContainText(`${goal} of 3`);
-        expect(await getHeight(PANEL), `goal ${goal}`).toBeLessThanOrEqual(MAX_PHONE_HEIGHT);
-      }
+      expect(await getStageHeight()).toBe(stageHeight);
+      expect(await page.locator('html').evaluate((html) => html.scrollWidth - html.clientWidth)).toBe(0);
     });
 });
 
-test('at 200 % zoom, nothing is cut off, and a request can be explained', async ({ page }) => {
+test('at 200 % zoom, the parts are in sight together, and a request can be explained', async ({ page }) => {
   await page.setViewportSize({ width: 683, height: 325 });
-  const panel = await open(page, 'learn/raft/#sandbox');
-  await button(panel, 'All controls').click();
+  const panel = await open(page, 'learn/clocks/#sandbox');
+  await panel.getByRole('slider').press('ArrowLeft');
+  await getByPart(panel, 'stage').evaluate((stage) => stage.scrollIntoView({ block: 'center' }));
+  await expectInSight(panel);
+  await button(panel, 'Free play').click();
   await getByPart(panel, 'strip').first().click();
-  await getByPart(panel, 'why-text').scrollIntoViewIfNeeded();
   await expect(getByPart(panel, 'why-text')).toBeInViewport({ ratio: 1 });
-  await button(panel, 'Resume').click();
   expect(await page.locator('html').evaluate((html) => html.scrollWidth - html.clientWidth)).toBe(0);
+});
+
+test('it runs in a very tall window, and stops off screen', async ({ page }) => {
+  await page.setViewportSize({ width: 1200, height: 3000 });
+  const panel = await open(page, 'playground/?playground=crash:B#cap');
+  await expect(bars(page, 'any', 'unknown').first()).toBeVisible();
+  await page.setViewportSize({ width: 1200, height: 700 });
+  await open(page, 'learn/cap/?playground=crash:B#sandbox');
+  await expect(bars(page, 'any', 'unknown').first()).toBeVisible();
+  await page.evaluate(() => scrollTo(0, 0));
+  await page.locator(`[data-offscreen] > ${PANEL}`).waitFor({ state: 'attached' });
+  async function countChanges(element: Element): Promise<number> {
+    const waitFrames = async (frames: number) => {
+      for (let frame = 0; frame < frames; frame++) await new Promise(requestAnimationFrame);
+    };
+    let count = 0;
+    await waitFrames(30);
+    const options = { subtree: true, attributes: true, childList: true, characterData: true };
+    new MutationObserver(() => count++).observe(element, options);
+    await waitFrames(150);
+    return count;
+  }
+  expect(await panel.evaluate(countChanges)).toBe(0);
 });
 
 test('a presentation fills the screen, and keeps running', async ({ page }) => {
@@ -105,58 +176,71 @@ test('a presentation fills the screen, and keeps running', async ({ page }) => {
   await button(panel, 'More').click();
   await page.getByRole('menuitem', { name: 'Present' }).click();
   await expect(page.locator(`${PANEL}:fullscreen`)).toBeVisible();
-  await expect(getByPart(panel, 'toolbar')).toBeInViewport({ ratio: 1 });
+  await expect(getByPart(panel, 'caption')).toBeInViewport({ ratio: 1 });
   await button(panel, 'Crash A').click();
   await expect(bars(page, 'any', 'unknown')).toBeVisible();
 });
 
-test('paper shows the still with its numbers, and no controls', async ({ page }) => {
+test('paper shows the stages and the whole curves, and no controls', async ({ page }) => {
   const panel = await open(page, 'learn/clocks/#sandbox');
   await page.emulateMedia({ media: 'print' });
-  await expect(getByPart(page, 'playground-numbers')).toBeVisible();
+  await expect(getByPart(page, 'playground-numbers').getByRole('img')).toHaveCount(3);
+  await expect(getByPart(page, 'curve').filter({ visible: true })).toHaveCount(5);
   await expect(panel).toBeHidden();
 });
 
-test('an embed keeps running with reduced motion', async ({ page }) => {
+test('with reduced motion, an embed stays still and steps', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('embed/playground/?playground=crash:B#cap');
+  const step = button(page, 'Step forward');
+  await step.waitFor();
+  await expect(bars(page, 'any', 'unknown')).toHaveCount(0);
+  for (let count = 0; count < 4; count++) await step.press('Enter');
   await expect(bars(page, 'any', 'unknown').first()).toBeVisible();
 });
 
-test('a page without scripts shows a still with its numbers', async ({ browser, baseURL }) => {
+test('a page without scripts shows a still with its numbers and curves', async ({ browser, baseURL }) => {
   const page = await browser.newPage({ javaScriptEnabled: false });
   await page.goto(`${baseURL}learn/cap/`);
-  await expect(getByPart(page, 'playground-box')).toContainText(/All 3.*%/);
+  await expect(getByPart(page, 'playground-numbers')).toContainText(/Quorum of 1.*wrong balances: [1-9]/);
+  await expect(getByPart(page, 'curve').first()).toBeVisible();
   await page.close();
 });
 
-test('a playground works offline once its lesson was opened', async ({ browser }) => {
+test('a playground works offline once its lesson was opened, also its curves', async ({ browser }) => {
   const { server, monitor, page, cleanUp } = await startIsolatedSite(browser);
   // Its system is a script that it shares with other lessons.
-  await open(page, 'learn/causal/#sandbox');
+  const panel = await open(page, 'learn/causal/#sandbox');
   await server.close();
-  monitor.allow(/ERR_CONNECTION_REFUSED/, 'lesson pages try the network before the cache');
+  monitor.allow(/ERR_CONNECTION_REFUSED|ERR_FAILED/, 'lesson pages and the worker try the network first');
   await page.reload();
-  await page
-    .locator(PANEL)
+  await panel
     .getByRole('button', { name: /^Crash / })
     .first()
     .click();
-  await expect(button(page.locator(PANEL), /^Restart /)).toBeVisible();
+  await expect(button(panel, /^Restart /)).toBeVisible();
+  await button(panel, 'Curves').click();
+  await expect(getByPart(panel, 'numbers').last()).toContainText(/\d/);
+  await expect(getByPart(panel, 'caption')).not.toContainText('couldn’t');
   await cleanUp();
 });
 
-test('the header’s Playground switches systems, and leads to the Lab', async ({ page, axe }) => {
+test('the header’s Playground switches systems from its title, and leads to the Lab', async ({
+  page,
+  axe,
+}) => {
   await page.setViewportSize({ width: 390, height: 664 });
   const panel = await open(page, 'playground/');
+  await expect(getByPart(panel, 'question')).toContainText('Alice and Bob share a bank account');
   await axe('the Playground');
-  await button(page, 'Other systems').click();
+  const title = page.getByRole('heading', { level: 1 }).getByRole('button');
+  await title.click();
   await page
     .getByRole('navigation', { name: 'Systems' })
     .getByRole('link', { name: /PACELC/ })
     .click();
-  await expect(panel.getByRole('slider', { name: 'Your W' })).toBeInViewport();
-  await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
+  await expect(panel.getByRole('slider', { name: 'Your W' })).toBeVisible();
+  await expect(title).toBeFocused();
   await button(panel, 'More').click();
   const opening = page.context().waitForEvent('page');
   await page.getByRole('menuitem', { name: /in the Lab/ }).click();

@@ -6,7 +6,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { chromium, expect, type Locator, type Page } from '@playwright/test';
+import { chromium, type Locator, type Page } from '@playwright/test';
 import { ensureBrowser } from '../src/tooling/scripts/browsers.mjs';
 import { serve } from '../src/tooling/scripts/serve.mjs';
 import { button, getByPart, waitForPage } from './support/actions';
@@ -78,14 +78,13 @@ async function createRecorder(panel: Locator) {
   return { frames, captureFrame, moveTo, wait: (durationMs: number) => moveTo(position, durationMs) };
 }
 
-/** Plays the playground of the CAP lesson: a slider is dragged, a replica is cut off, and a wrong answer is explained. */
+/** Plays the playground of the CAP lesson: a guess, a partition, and the wrong answer that it explains. */
 async function recordPlayground(page: Page): Promise<Buffer[]> {
-  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.setViewportSize({ width: 1090, height: 760 });
   await page.clock.install({ time: 0 });
-  await page.goto('learn/cap/?playground=row:any#sandbox');
+  await page.goto('learn/cap/#sandbox');
   await waitForPage(page);
   const panel = getByPart(page, 'playground');
-  await button(panel, 'Run faster').click();
   await panel.scrollIntoViewIfNeeded();
   await page.clock.pauseAt(3_600_000);
   await page.evaluate(drawPointer);
@@ -98,18 +97,12 @@ async function recordPlayground(page: Page): Promise<Buffer[]> {
     await page.mouse.up();
   }
 
-  await wait(800);
-  const slider = await getBox(panel.getByRole('slider').first());
-  const thumb = move(slider, 11, slider.height / 2);
-  await drag(thumb, move(thumb, slider.width / 6, 0));
-  await wait(800);
-  for (const link of ['A–B', 'B–C']) await drag(await getCentre(button(panel, `Cut the link ${link}`)));
-  const wrongBars = panel.locator('[data-row=any] [data-status=wrong]');
-  while ((await wrongBars.count()) === 0) await captureFrame();
   await wait(2400);
-  const bars = await getBox(wrongBars);
-  await drag(move(bars, bars.width - 5, bars.height - 5));
-  await expect(getByPart(panel, 'why')).toBeVisible();
+  for (const name of ['Only Bob', 'Cut B off', 'Run faster'])
+    await drag(await getCentre(button(panel, name)));
+  while ((await button(panel, 'See why').count()) === 0) await captureFrame();
+  await wait(3200);
+  await drag(await getCentre(button(panel, 'See why')));
   await wait(4000);
   return frames;
 }

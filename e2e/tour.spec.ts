@@ -68,16 +68,20 @@ async function playScreen({ page, input, check }: Player, screen: Screen): Promi
     }
     case 'playground': {
       const slide = (name: string, value: number) => page.getByRole('slider', { name }).fill(String(value));
+      const first = { 'fix-the-lamp': ['B’s clock', -300], 'four-chats': ['Bob–Cem delay', 120] } as const;
+      const [name, value] = first[screen.id as keyof typeof first] ?? ['Load', 20];
+      await slide(name, value);
+      // With reduced motion, it waits to be run.
+      if (await button(page, 'Step forward').isVisible()) await input.press(button(page, 'Run'));
       await input.press(button(page, 'Run faster'));
-      if (screen.id === 'fix-the-lamp') await slide('B’s clock', -300);
-      else if (screen.id === 'four-chats') await slide('Bob–Cem delay', 120);
-      else {
-        await slide('Database time', 200);
-        await expect(page.locator('[data-row=retries]')).toContainText(/[78] queued/);
-        await slide('Database time', 60);
-        await slide('Load', 5);
+      if (screen.id === 'fix-the-lamp') {
+        await expect(getByPart(page, 'prompt')).toContainText('fast clock');
+        await slide(name, 300);
+      } else if (screen.id === 'fix-the-shop') {
+        await expect(getByPart(page, 'prompt')).toContainText('retry storm');
+        await slide(name, 5);
       }
-      return expect(getByPart(page, 'goal')).toContainText('Done');
+      return expect(button(page, 'See why')).toBeVisible();
     }
     case 'shop':
       await input.press(button(page, 'Open the shop'));

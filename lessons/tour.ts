@@ -1,5 +1,5 @@
 /**
- * The tour: its stops, their screens and their words. Puzzles, goals and incidents are the lessons' own, by id, and
+ * The tour: its stops, their screens and their words. Puzzles, playground steps and incidents are the lessons' own, by id, and
  * an unknown id fails the build. In every text, words between stars are bold. A text must be true after any win, and
  * after Skip.
  */
@@ -20,8 +20,8 @@ export type Screen = { readonly id: string } & (
   | { readonly kind: 'puzzle'; readonly puzzle: string; readonly controls?: readonly LiveControl[] }
   | { readonly kind: 'incident' }
   | ({ readonly kind: 'idea' } & Idea)
-  /** The playground of the stop's lesson, with only the goal of this id. */
-  | { readonly kind: 'playground'; readonly goal: string }
+  /** The playground of the stop's lesson, with only the step of this id. */
+  | { readonly kind: 'playground'; readonly step: string }
   /** A hundred customers meet the designs of a brief, or the defences of a dilemma. */
   | { readonly kind: 'shop' | 'bank'; readonly puzzle: string }
 );
@@ -132,7 +132,7 @@ export const stops: readonly Stop[] = [
         ],
         still: 'two-restaurants',
       },
-      { kind: 'playground', id: 'four-chats', goal: 'stronger-but-later' },
+      { kind: 'playground', id: 'four-chats', step: 'stronger-but-later' },
       { kind: 'puzzle', id: 'choose-a-model', puzzle: 'just-strong-enough' },
     ],
     conclusion: {
@@ -162,7 +162,7 @@ export const stops: readonly Stop[] = [
         ],
         still: 'ignore-the-off',
       },
-      { kind: 'playground', id: 'fix-the-lamp', goal: 'outlast-a-slow-clock' },
+      { kind: 'playground', id: 'fix-the-lamp', step: 'outlast-a-slow-clock' },
     ],
     conclusion: {
       title: 'Count, instead of reading a clock',
@@ -193,7 +193,7 @@ export const stops: readonly Stop[] = [
         ],
         still: 'keep-the-shop-down',
       },
-      { kind: 'playground', id: 'fix-the-shop', goal: 'down-at-half-load' },
+      { kind: 'playground', id: 'fix-the-shop', step: 'down-at-half-load' },
     ],
     conclusion: {
       title: 'To recover, ask for less',

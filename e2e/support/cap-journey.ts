@@ -76,8 +76,11 @@ async function solveOtherPuzzles(page: PortablePage): Promise<void> {
 
 async function explainRequest(page: PortablePage): Promise<void> {
   await reveal(page, PLAYGROUND);
-  await expectText(page, `${PLAYGROUND} [data-part=board]`, 'Any 2 of 3');
-  await click(page, `${PLAYGROUND} [data-part=strip]`);
+  await click(page, `${PLAYGROUND} button`, 'Both');
+  await click(page, `${PLAYGROUND} button`, 'Cut B off');
+  await click(page, `${PLAYGROUND} button[aria-label="Run faster"]`);
+  await expectText(page, `${PLAYGROUND} [data-part=question]`, 'You guessed right');
+  await click(page, `${PLAYGROUND} button`, 'See why');
   await expectText(page, `${PLAYGROUND} [data-part=why-text]`);
 }
 

@@ -28,7 +28,7 @@ export default definePlayground({
     { type: 'gauge', gauge: 'age', label: 'picture age' },
     { type: 'gauge', gauge: 'dropped', label: 'dropped' },
   ],
-  goals: [
+  steps: [
     {
       id: 'slow-to-send',
       text: 'Make Sam’s picture 10 s old in “Newest only”, on a link that loses nothing.',

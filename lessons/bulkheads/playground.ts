@@ -28,7 +28,7 @@ export default definePlayground({
     { type: 'answered', label: 'orders served', clients: 'Orders' },
     { type: 'answered', label: 'reviews shown', clients: 'Reviews' },
   ],
-  goals: [
+  steps: [
     {
       id: 'leak-the-workers',
       text: 'Lose some messages, until “Bulkhead” shows no reviews, but “Both” still does.',

@@ -29,7 +29,7 @@ export default definePlayground({
     { type: 'gauge', gauge: 'failed', label: 'got no price' },
     { type: 'wait', label: 'recent wait' },
   ],
-  goals: [
+  steps: [
     {
       id: 'ttl-causes-errors',
       text: 'Make a visitor get no price with “TTL”, but get it with “No TTL”.',

@@ -25,11 +25,11 @@ export default definePlayground({
   ],
   sliders: ['ann-cem', 'loss'],
   meters: [
-    { type: 'wrong', label: 'too early' },
+    { type: 'count', status: 'wrong', label: 'too early' },
     { type: 'gauge', gauge: 'held', label: 'held back now' },
     { type: 'wait', label: 'wait for Ann', clients: 'Ann' },
   ],
-  goals: [
+  steps: [
     {
       id: 'pile-up',
       text: 'Make a phone in “Causal” hold back two messages.',

@@ -26,11 +26,11 @@ export default definePlayground({
   ],
   sliders: ['error', 'wait'],
   meters: [
-    { type: 'wrong', label: 'reversed' },
+    { type: 'count', status: 'wrong', label: 'reversed' },
     { type: 'gauge', gauge: 'save', label: 'to save' },
     { type: 'answered', label: 'confirmed' },
   ],
-  goals: [
+  steps: [
     {
       id: 'order-without-cancellation',
       text: 'Make “Ask T” save an order but not its cancellation, while “Wait” saves both.',

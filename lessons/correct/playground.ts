@@ -31,7 +31,7 @@ export default definePlayground({
     { type: 'gauge', gauge: 'errors', label: 'saw an error' },
     { type: 'gauge', gauge: 'flagged', label: 'flagged' },
   ],
-  goals: [
+  steps: [
     {
       id: 'correct-but-useless',
       text: 'Make five orders in a row fail, with no property broken for any of them.',

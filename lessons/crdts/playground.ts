@@ -25,10 +25,10 @@ export default definePlayground({
   ],
   sliders: ['delay', 'loss'],
   meters: [
-    { type: 'wrong', label: 'undone' },
+    { type: 'count', status: 'wrong', label: 'undone' },
     { type: 'gauge', gauge: 'tombstones', label: 'stored' },
   ],
-  goals: [
+  steps: [
     {
       id: 'erase-and-survive',
       text: 'Make a deleted item come back in “Later list”, but not in “Erasing”.',

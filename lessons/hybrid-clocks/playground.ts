@@ -25,11 +25,11 @@ export default definePlayground({
   ],
   sliders: ['skew', 'delay'],
   meters: [
-    { type: 'wrong', label: 'broken' },
+    { type: 'count', status: 'wrong', label: 'broken' },
     { type: 'gauge', gauge: 'error', label: 'time error' },
     { type: 'gauge', gauge: 'rejected', label: 'rejected' },
   ],
-  goals: [
+  steps: [
     {
       id: 'order-from-the-future',
       text: 'In “Hybrid”, make Shop stamp an order with a time in the future.',

@@ -28,7 +28,7 @@ export default definePlayground({
     { type: 'gauge', gauge: 'extra', label: 'extra books' },
     { type: 'gauge', gauge: 'wait', label: 'longest wait' },
   ],
-  goals: [
+  steps: [
     {
       id: 'held-by-heartbeats',
       text: 'Make heartbeats keep a job with a worker that can’t finish it.',

@@ -25,10 +25,10 @@ export default definePlayground({
   ],
   sliders: ['skew', 'delay'],
   meters: [
-    { type: 'wrong', label: 'effect first' },
+    { type: 'count', status: 'wrong', label: 'effect first' },
     { type: 'gauge', gauge: 'outOfTime', label: 'newer first' },
   ],
-  goals: [
+  steps: [
     {
       id: 'swap-own-lines',
       text: 'Make “Wall clock” list two of Payment’s own log lines in the wrong order.',

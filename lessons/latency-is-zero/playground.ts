@@ -35,7 +35,7 @@ export default definePlayground({
     { type: 'gauge', gauge: 'late', label: 'too slow' },
     { type: 'gauge', gauge: 'requests', label: 'sent' },
   ],
-  goals: [
+  steps: [
     {
       id: 'slow-without-moving',
       text: 'Make “Sequential” take more than 1 s, without moving Nora away.',

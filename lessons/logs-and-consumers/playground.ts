@@ -29,7 +29,7 @@ export default definePlayground({
     { type: 'gauge', gauge: 'extra', label: 'extra payments' },
     { type: 'gauge', gauge: 'lag', label: 'lag' },
   ],
-  goals: [
+  steps: [
     {
       id: 'skip-without-crash',
       text: 'Make “Commit first” skip a refund that its consumer tried to pay.',

@@ -29,7 +29,7 @@ export default definePlayground({
     { type: 'gauge', gauge: 'unknown', label: 'unknown' },
     { type: 'gauge', gauge: 'longest-wait', label: 'longest wait' },
   ],
-  goals: [
+  steps: [
     {
       id: 'only-waiting',
       text: 'Make “Ask again” pay twice, while “Wait longer” gets its receipt.',

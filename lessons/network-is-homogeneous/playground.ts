@@ -25,10 +25,10 @@ export default definePlayground({
   ],
   sliders: ['delay', 'pause'],
   meters: [
-    { type: 'wrong', label: 'false alarms' },
+    { type: 'count', status: 'wrong', label: 'false alarms' },
     { type: 'gauge', gauge: 'officeTimeout', label: 'office timeout' },
   ],
-  goals: [
+  steps: [
     {
       id: 'quicker-but-longer',
       text: 'Make the ferry’s “Adaptive” timeout jump up, without a slow answer.',

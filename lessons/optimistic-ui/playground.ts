@@ -30,7 +30,7 @@ export default definePlayground({
     { type: 'gauge', gauge: 'mislabelled', label: 'false labels' },
     { type: 'gauge', gauge: 'overdue', label: 'still retrying' },
   ],
-  goals: [
+  steps: [
     {
       id: 'lucky-guess',
       text: 'Make “Guess” say “not sent” about a comment that really wasn’t posted.',

@@ -35,7 +35,7 @@ export default definePlayground({
     { type: 'gauge', gauge: 'extra', label: 'extra' },
     { type: 'gauge', gauge: 'waiting', label: 'waiting' },
   ],
-  goals: [
+  steps: [
     {
       id: 'worse-than-once',
       text: 'Make “Outbox” send an extra lamp, with no lost message and no crash.',

@@ -49,11 +49,11 @@ export default definePlayground({
   },
   sliders: ['delay', 'w', 'r'],
   meters: [
-    { type: 'wrong', label: 'stale' },
+    { type: 'count', status: 'wrong', label: 'stale' },
     { type: 'wait', label: 'write', clients: 'Writes' },
     { type: 'wait', label: 'read', clients: 'Reads' },
   ],
-  goals: [
+  steps: [
     {
       id: 'too-far',
       text: 'Make Leo’s write time out in “W 2, R 2”, with no cut, crash or loss.',
@@ -64,7 +64,7 @@ export default definePlayground({
     },
     {
       id: 'stale-despite-overlap',
-      text: 'Get a stale read in your own row, while its R + W is more than 3.',
+      text: 'Get a stale read in your own design, while its R + W is more than 3.',
       hint: 'Cut the link Singapore–New York, and keep W 3 and R 1. R + W protects only confirmed prices.',
       conclusion: 'One reader can see an unconfirmed price, and a later reader can miss it.',
       needs: [{ row: 'yours', tag: 'stale despite overlap' }],

@@ -29,7 +29,7 @@ export default definePlayground({
     { type: 'gauge', label: 'stuck or rejected', gauge: 'heldUp' },
     { type: 'gauge', label: 'crash unreported', gauge: 'unreported' },
   ],
-  goals: [
+  steps: [
     {
       id: 'dead-server-works',
       text: 'Make a server take an order while “Hasty” calls it dead.',

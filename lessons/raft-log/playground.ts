@@ -23,7 +23,7 @@ export default definePlayground({
     { type: 'gauge', gauge: 'harm', label: 'skipped or stale' },
     { type: 'gauge', gauge: 'unanswered', label: 'unanswered' },
   ],
-  goals: [
+  steps: [
     {
       id: 'four-in-one-election',
       text: 'Make “Any log” skip four saved orders in a single election.',

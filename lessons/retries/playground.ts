@@ -29,7 +29,7 @@ export default definePlayground({
     { type: 'gauge', gauge: 'calls', label: 'calls' },
     { type: 'gauge', gauge: 'outage', label: 'reconnect time' },
   ],
-  goals: [
+  steps: [
     {
       id: 'flood-without-a-crash',
       text: 'Make the “Fixed” phones flood the service, without a crash or a restart.',

@@ -28,7 +28,7 @@ export default definePlayground({
     { type: 'gauge', gauge: 'stranded', label: 'left booked' },
     { type: 'gauge', gauge: 'held', label: 'being undone' },
   ],
-  goals: [
+  steps: [
     {
       id: 'undo-a-good-trip',
       text: 'Make “Saga” cancel a fully booked trip, without crashing the site.',

@@ -25,11 +25,11 @@ export default definePlayground({
   ],
   sliders: ['delay', 'loss'],
   meters: [
-    { type: 'wrong', label: 'swapped' },
+    { type: 'count', status: 'wrong', label: 'swapped' },
     { type: 'wait', label: 'Ann’s wait', clients: 'Ann' },
     { type: 'answered', label: 'answered', clients: 'Ann' },
   ],
-  goals: [
+  steps: [
     {
       id: 'swap-despite-numbers',
       text: 'In “Numbers only”, make the two screens disagree about the order.',

@@ -29,10 +29,10 @@ export default definePlayground({
     { type: 'gauge', gauge: 'unanswered', label: 'unanswered' },
     { type: 'gauge', gauge: 'pages', label: 'page errors' },
   ],
-  goals: [
+  steps: [
     {
       id: 'even-but-fragile',
-      text: 'Make a quiet video’s page fail in “By user”, but in no other row.',
+      text: 'Make a quiet video’s page fail in “By user”, but in no other design.',
       hint: 'Crash Shard A, and wait for the page of a quiet video on another shard.',
       conclusion: 'When every page needs every shard, one silent shard is enough.',
       needs: [

@@ -1,6 +1,8 @@
 import { definePlayground } from '#/course/author';
 import { dinnerChat } from '#/protocols/ordered-broadcast/running/chats';
 
+const anomalies = { type: 'gauge', gauge: 'anomalies', label: 'anomalies' } as const;
+
 export default definePlayground({
   system: dinnerChat,
   rows: [
@@ -30,14 +32,13 @@ export default definePlayground({
     },
   ],
   sliders: ['bob-cem', 'loss'],
-  meters: [
-    { type: 'gauge', gauge: 'anomalies', label: 'anomalies' },
-    { type: 'wait', label: 'wait' },
-    { type: 'answered', label: 'answered' },
-  ],
-  goals: [
+  meters: [anomalies, { type: 'wait', label: 'wait' }, { type: 'answered', label: 'answered' }],
+  steps: [
     {
       id: 'stronger-but-later',
+      rows: ['eventual', 'sequential', 'linearizable'],
+      meters: [anomalies],
+      controls: [{ type: 'slider', slider: 'bob-cem' }],
       text: 'Make Cem miss a saved message in “Sequential”, but not in “Eventual”.',
       hint: 'Set “Bob–Cem delay” to 120 ms. In “Sequential”, Ann’s messages reach Cem through Bob’s server.',
       conclusion: 'One order doesn’t mean up to date. Only “Linearizable” promises that.',
@@ -61,7 +62,7 @@ export default definePlayground({
     {
       id: 'collect-all-three',
       text: 'Make the “Eventual” chat show all three anomalies.',
-      hint: 'Set “Messages lost” to 40 %, and compare the rows’ counts of anomalies.',
+      hint: 'Set “Messages lost” to 40 %, and compare the designs’ counts of anomalies.',
       conclusion: 'Each stronger model forbids one more anomaly. The strongest two make users wait.',
       needs: [{ row: 'eventual', tag: 'all three' }],
       solution: [{ type: 'set', slider: 'loss', value: 40 }],

@@ -25,11 +25,11 @@ export default definePlayground({
   ],
   sliders: ['freeze', 'lease'],
   meters: [
-    { type: 'wrong', label: 'booked twice' },
+    { type: 'count', status: 'wrong', label: 'booked twice' },
     { type: 'gauge', gauge: 'refused', label: 'refused' },
     { type: 'gauge', gauge: 'empty', label: 'left empty' },
   ],
-  goals: [
+  steps: [
     {
       id: 'freeze-within-the-lease',
       text: 'Get a table booked twice, with a freeze that is shorter than the lease.',

@@ -35,7 +35,7 @@ export default definePlayground({
     { type: 'gauge', gauge: 'doubled', label: 'paid twice' },
     { type: 'gauge', gauge: 'errors', label: 'saw an error' },
   ],
-  goals: [
+  steps: [
     {
       id: 'timeout-does-worse',
       text: 'Make “Timeout” lose a paid order, with no lost message and no crash.',

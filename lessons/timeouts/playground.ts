@@ -30,7 +30,7 @@ export default definePlayground({
     { type: 'answered', label: 'served' },
     { type: 'gauge', gauge: 'skipped', label: 'skipped' },
   ],
-  goals: [
+  steps: [
     {
       id: 'forget-the-travel',
       text: 'Make “Margin” answer too late, with less than 500 ms of work per request.',

@@ -28,7 +28,7 @@ export default definePlayground({
     { type: 'gauge', gauge: 'bill', label: 'paid in 12 s' },
     { type: 'gauge', gauge: 'wait', label: 'longest wait' },
   ],
-  goals: [
+  steps: [
     {
       id: 'same-page-three-times',
       text: 'Make “Poll + 304” deliver the same page to Nora three times.',

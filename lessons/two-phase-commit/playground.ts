@@ -31,7 +31,7 @@ export default definePlayground({
     { type: 'gauge', gauge: 'broken', label: 'broken' },
     { type: 'gauge', gauge: 'blocked', label: 'blocked' },
   ],
-  goals: [
+  steps: [
     {
       id: 'too-far-apart',
       text: 'Make a company vote no, with no crash and no lost message.',

@@ -25,10 +25,10 @@ export default definePlayground({
   ],
   sliders: ['delay', 'loss'],
   meters: [
-    { type: 'wrong', label: 'erased' },
+    { type: 'count', status: 'wrong', label: 'erased' },
     { type: 'gauge', gauge: 'siblings', label: 'in conflict' },
   ],
-  goals: [
+  steps: [
     {
       id: 'older-plan-wins',
       text: 'Make “One number” erase a plan, and keep an older one.',

@@ -7,14 +7,14 @@ import {
   type RecordedRun,
   recordSession,
 } from '#/engine/running/random-play.fixture';
-import type { Slider } from '#/engine/running/running-system';
+import type { Slider, Status } from '#/engine/running/running-system';
 import { getLinkId, KEPT_GAPS } from '#/engine/running/session';
 import { traceMessages } from '#/engine/running/trace-oracle.fixture';
 import { type Meter, resizePlayground, startSession } from './playground';
 import { getPlayground, PLAYGROUNDS } from './playgrounds.fixture';
 import { readLanes } from './read-lanes';
 import { readMeter } from './read-meter';
-import { formatSettings, parseSettings } from './settings-link';
+import { formatSettings, parseSettings, parseStep } from './settings-link';
 
 /** The README states these limits. A second is one that a learner watches. */
 const MAX_EVENTS_PER_SECOND = 150;
@@ -45,19 +45,35 @@ it('doesn’t rank the design that fails slowest as the best', () => {
   expect(shares.at(-1)).toEqual([0, 0, 0]);
 });
 
+it('reads only the steps that a playground has from a link', () =>
+  expect(
+    ['step:1', 'step:3', 'step:0', 'step:4', 'step:', 'step:1,delay:60'].map((text) =>
+      parseStep(getPlayground('cap'), text),
+    ),
+  ).toEqual([0, 2, null, null, null, null]));
+
 describe.each([...PLAYGROUNDS, ...LARGER])('the playground of %s', (_, playground) => {
   const { system, rows, meters } = playground;
 
-  /** Counts from the last move of a slider that the row owns. */
-  function countWrong(recorded: RecordedRun, row: number): number {
+  /** Counts harm from the last move of a slider that the row owns, and all else from the last change. */
+  function count(
+    recorded: RecordedRun,
+    row: number,
+    meter: { status: Status; clients?: string },
+    changedAtUs: number,
+  ): number {
     const own = (rows[row]?.ownSliders ?? []).flatMap((id) => system.sliders[id]?.getCommands(1) ?? []);
     const isOwn = (param: string) => own.some((command) => command.verb === 'set' && command.param === param);
     const fromUs =
       recorded.trace.findLast(
         (entry) => entry.type === 'command' && entry.command.verb === 'set' && isOwn(entry.command.param),
       )?.at ?? 0;
+    const nodes = system.clientGroups.find(({ label }) => label === meter.clients)?.nodes;
     return listFinalOutcomes(recorded).filter(
-      ({ startUs, status }) => startUs >= fromUs && status === 'wrong',
+      ({ startUs, status, node }) =>
+        status === meter.status &&
+        startUs >= (status === 'wrong' ? fromUs : changedAtUs) &&
+        (nodes?.includes(node ?? '') ?? true),
     ).length;
   }
 
@@ -94,9 +110,9 @@ describe.each([...PLAYGROUNDS, ...LARGER])('the playground of %s', (_, playgroun
         wait(drawWaitUs());
         for (const meter of meters) {
           // A system's own test checks its gauges.
-          if (meter.type === 'gauge') continue;
+          if (meter.type === 'gauge' || meter.type === 'ruined') continue;
           const expected = runs.map((recorded, row) => {
-            if (meter.type === 'wrong') return countWrong(recorded, row);
+            if (meter.type === 'count') return count(recorded, row, meter, session.changedAtUs);
             const compared = listCompared(runs, session.nowUs, session.changedAtUs, meter.clients)[row] ?? [];
             const answered = compared.filter(({ status }) => ['right', 'unsynced', 'wrong'].includes(status));
             const exact =
@@ -139,7 +155,7 @@ describe.each([...PLAYGROUNDS, ...LARGER])('the playground of %s', (_, playgroun
     const [slider = '', { min, max, defaultValue }] = Object.entries(system.sliders)[0] as [string, Slider];
     session.apply({ type: 'set', slider, value: defaultValue === max ? min : max });
     const isOfRequests = (meter: Meter) =>
-      meter.type === 'gauge' ? system.gauges[meter.gauge]?.requestCount : meter.type !== 'wrong';
+      meter.type === 'gauge' ? system.gauges[meter.gauge]?.requestCount : meter.type !== 'count';
     for (const meter of meters.filter(isOfRequests))
       expect(readMeter(meter, session).map(({ text }) => text)).toEqual(rows.map(() => '–'));
     expect(session.changedAtUs).toBe(session.nowUs);

@@ -1,18 +1,56 @@
-/** The numbers and the summary of a playground's row. */
+/** The live numbers of a playground's designs. */
 
-import { mean, min } from 'd3-array';
-import type { EndlessRun, KeptOutcome } from '#/engine/running/endless-run';
-import type { Outcome, Reading, RunningSystem } from '#/engine/running/running-system';
+import { mean, min, sum } from 'd3-array';
+import type { KeptOutcome } from '#/engine/running/endless-run';
+import type { Outcome, Reading, RunningSystem, Status } from '#/engine/running/running-system';
 import type { Session } from '#/engine/running/session';
-import { formatList } from '#/engine/text';
 import { ms } from '#/engine/units';
 import type { Meter } from './playground';
+
+/** A count of several client groups also has each group's part, because they may fare differently. */
+export interface MeterReading extends Reading {
+  readonly parts?: readonly { readonly label: string; readonly value: number }[];
+}
 
 const NO_READING: Reading = { value: null, text: '–', tone: 'plain' };
 
 const isAnswered = ({ status }: Outcome) => status !== 'error' && status !== 'unknown';
 
 const byStart = (a: Outcome, b: Outcome) => a.startUs - b.startUs;
+
+/** @param clients The label of one client group. By default, all count. */
+export const listGroups = ({ clientGroups }: RunningSystem, clients: string | undefined) =>
+  clientGroups.filter(({ label }) => label === (clients ?? label));
+
+export function getCountTone(status: Status, value: number): Reading['tone'] {
+  if (value === 0 || status === 'right') return 'plain';
+  return status === 'wrong' ? 'failed' : 'waiting';
+}
+
+/** Whether a meter adds up requests or work. */
+export const isCount = ({ gauges }: RunningSystem, meter: Meter): boolean =>
+  meter.type === 'count' || (meter.type === 'gauge' && gauges[meter.gauge]?.isTotal === true);
+
+/** Whether a meter's 0 means that no trouble was seen, which doesn't prove that there can be none. */
+export const countsTrouble = (system: RunningSystem, meter: Meter): boolean =>
+  meter.type === 'count' ? meter.status !== 'right' : meter.type === 'ruined' || isCount(system, meter);
+
+function readCount({ system, runs }: Session, status: Status, clients: string | undefined): MeterReading[] {
+  const groups = listGroups(system, clients);
+  return runs.map((run) => {
+    const value = run.count(status, clients ? groups[0]?.nodes : undefined);
+    const parts = groups.map(({ label, nodes }) => ({ label, value: run.count(status, nodes) }));
+    // Harm without a request has no client.
+    const rest = value - sum(parts, (part) => part.value);
+    if (rest > 0) parts.push({ label: 'servers', value: rest });
+    return {
+      value,
+      text: String(value),
+      tone: getCountTone(status, value),
+      ...(groups.length > 1 && { parts }),
+    };
+  });
+}
 
 /**
  * Returns each design's outcomes of the same requests: the latest of each client group that began after the last
@@ -21,7 +59,7 @@ const byStart = (a: Outcome, b: Outcome) => a.startUs - b.startUs;
  * @param clients The label of one client group. By default, all count.
  */
 function listCompared({ system, runs, changedAtUs }: Session, clients?: string): KeptOutcome[][] {
-  const groups = system.clientGroups.filter(({ label }) => label === (clients ?? label));
+  const groups = listGroups(system, clients);
   const nodes = groups.flatMap((group) => group.nodes);
   const candidates = runs.map(({ outcomes, openRequests }) => {
     const open = openRequests.filter(({ node, startUs }) => nodes.includes(node) && startUs >= changedAtUs);
@@ -69,41 +107,17 @@ function readWait(outcomes: readonly Outcome[]): Reading {
  * Returns a meter's reading in each of a session's designs.
  * @throws {Error} If the system has no such gauge.
  */
-export function readMeter(meter: Meter, session: Session): Reading[] {
+export function readMeter(meter: Meter, session: Session): MeterReading[] {
   switch (meter.type) {
     case 'gauge':
       return readGauge(meter.gauge, session);
-    case 'wrong':
-      return session.runs.map(({ wrongCount: value }) => ({
-        value,
-        text: String(value),
-        tone: value > 0 ? 'failed' : 'plain',
-      }));
+    case 'count':
+      return readCount(session, meter.status, meter.clients);
+    case 'ruined':
+      return session.runs.map(() => NO_READING);
     case 'answered':
       return listCompared(session, meter.clients).map(readAnswered);
     case 'wait':
       return listCompared(session, meter.clients).map(readWait);
   }
-}
-
-const listRecent = (
-  { recentCount }: RunningSystem,
-  { outcomes, designFromUs }: EndlessRun,
-  nodes: readonly string[],
-) =>
-  outcomes
-    .filter(({ node, startUs }) => startUs >= designFromUs && node !== null && nodes.includes(node))
-    .sort(byStart)
-    .slice(-recentCount);
-
-/** Says how the latest requests ended, as in "Alice: right. Bob: error." It stays the same while that does. */
-export function summarizeRun(system: RunningSystem, run: EndlessRun): string {
-  return system.clientGroups
-    .map(({ label, nodes }) => {
-      const statuses = listRecent(system, run, nodes).map(
-        ({ status }) => system.statusNames[status] ?? status,
-      );
-      return `${label}: ${formatList([...new Set(statuses)].sort()) || 'no requests'}.`;
-    })
-    .join(' ');
 }

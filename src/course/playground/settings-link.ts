@@ -1,4 +1,4 @@
-/** A playground's settings in an address, as in `?playground=row:two,delay:200,cut:A-B,crash:C`. */
+/** A playground's settings in an address, as in `?playground=row:two,delay:200,cut:A-B,crash:C`, or its step, as in `?playground=step:2`. */
 
 import type { Slider } from '#/engine/running/running-system';
 import { type Change, getLinkId, type Settings } from '#/engine/running/session';
@@ -8,7 +8,7 @@ export const SETTINGS_PARAMETER = 'playground';
 const MAX_LENGTH = 500;
 
 export interface LinkedSettings {
-  /** The index of the row on the stage. */
+  /** The index of the selected design. */
   readonly row: number;
   readonly changes: readonly Change[];
 }
@@ -24,6 +24,15 @@ export function formatSettings({ system, rows }: Playground, settings: Settings,
     ...settings.crashedNodes.map((node) => `crash:${node}`),
   ];
   return `?${SETTINGS_PARAMETER}=${items.join(',')}`;
+}
+
+/** @param index From 0. */
+export const formatStep = (index: number): string => `?${SETTINGS_PARAMETER}=step:${index + 1}`;
+
+/** Returns the index of the step that the value of the parameter names, or null. */
+export function parseStep({ steps }: Playground, text: string): number | null {
+  const index = Number(/^step:(\d)$/.exec(text)?.[1]) - 1;
+  return steps[index] ? index : null;
 }
 
 export const isOnSlider = ({ min, max, step }: Slider, value: number): boolean =>

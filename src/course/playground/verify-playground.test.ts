@@ -1,24 +1,27 @@
 import { expect, it } from 'vitest';
-import type { Goal, Playground, Row } from './playground';
+import type { Playground, Row, Step } from './playground';
 import { getPlayground } from './playgrounds.fixture';
 import { verifyPlayground } from './verify-playground';
 
 const cap = getPlayground('cap');
-const changeGoal = (changes: Partial<Goal>) => ({
-  goals: cap.goals.with(2, { ...(cap.goals[2] as Goal), id: 'new', ...changes }),
+const changeStep = (changes: Partial<Step>) => ({
+  steps: cap.steps.with(2, { ...(cap.steps[2] as Step), id: 'new', ...changes }),
 });
 
 it.each<[string, Partial<Playground>]>([
   [
     'The solution of “new” fails from 12 of 12 moments.',
-    changeGoal({ solution: [{ type: 'cut', link: 'A-C' }] }),
+    changeStep({ solution: [{ type: 'cut', link: 'A-B' }] }),
   ],
   [
     'It can’t be played: The link alice-A can’t be cut. Choose from: A-B, A-C, B-C.',
-    changeGoal({ solution: [{ type: 'cut', link: 'alice-A' }] }),
+    changeStep({ solution: [{ type: 'cut', link: 'alice-A' }] }),
   ],
-  ['Waiting alone meets “new”.', changeGoal({ needs: [{ row: 'all', tag: 'right' }] })],
-  ['A goal names a row that doesn’t exist.', changeGoal({ needs: [{ row: 'none', tag: 'right' }] })],
+  ['Waiting alone completes “new”.', changeStep({ needs: [{ row: 'any', tag: 'right' }] })],
+  [
+    'A step names a row that doesn’t exist, or isn’t among its own.',
+    changeStep({ needs: [{ row: 'none', tag: 'right' }] }),
+  ],
   [
     'The rows “any” and “twin” always have the same numbers.',
     { rows: [...cap.rows, { ...(cap.rows[0] as Row), id: 'twin' }] },

@@ -1,57 +1,54 @@
-/** Proves a playground's goals and rows by playing it. */
+/** Proves a playground's steps and rows by playing it. */
 
 import { range } from 'd3-array';
-import type { Session } from '#/engine/running/session';
-import { findWin } from './find-win';
-import { type Goal, type Playground, startSession } from './playground';
+import { PATIENCE_GAPS, solveStep, waitForTask } from './judge-task';
+import {
+  listChanges,
+  listTasks,
+  narrowPlayground,
+  type Playground,
+  type Step,
+  startSession,
+} from './playground';
 import { readMeter } from './read-meter';
 import { isOnSlider } from './settings-link';
 
-/** A solution is tried from this many moments, which are not a whole number of gaps apart. */
+/** A solution is tried from this many moments. */
 const START_COUNT = 12;
-const GAPS_BETWEEN_STARTS = 0.58;
-/** How many gaps a learner is expected to wait for after a solution, and how often to try it. */
-const PATIENCE_GAPS = 14;
-const MAX_TRIES = 3;
 const IDLE_GAPS = 200;
 
-/** Waits for some gaps, and returns whether the goal was met meanwhile. */
-function wait(playground: Playground, goal: Goal, session: Session, gaps: number, fromUs: number): boolean {
-  return range(gaps).some(() => {
-    session.advance(session.nowUs + playground.system.gapUs);
-    return findWin(playground, goal, session, fromUs) !== undefined;
-  });
-}
-
-/** Follows a goal's solution from one of the starting moments. Returns the session once the goal is met, or else null. */
-export function solveGoal(playground: Playground, goal: Goal, start = 0): Session | null {
-  const session = startSession(playground);
-  session.advance(session.nowUs + Math.round(start * GAPS_BETWEEN_STARTS * playground.system.gapUs));
-  const fromUs = session.nowUs;
-  const steps = range(MAX_TRIES).flatMap(() => [...goal.solution, PATIENCE_GAPS]);
-  for (const step of steps) {
-    if (typeof step !== 'number') session.apply(step);
-    else if (wait(playground, goal, session, step, fromUs)) return session;
-  }
-  return null;
-}
-
-function checkData({ system, rows, sliders, meters, goals }: Playground): string[] {
-  const sets = goals.flatMap(({ solution }) =>
-    solution.flatMap((step) => (typeof step !== 'number' && step.type === 'set' ? step : [])),
-  );
+function checkData({ system, rows, sliders, meters, steps }: Playground): string[] {
+  const sets = steps
+    .flatMap(listTasks)
+    .flatMap(({ solution }) => listChanges(solution).filter((change) => change.type === 'set'));
+  const meterLists = [meters, ...steps.map((step) => step.meters ?? [])];
+  const isInSight = (step: Step, row: string) =>
+    rows.some(({ id }) => id === row) && (step.rows?.includes(row) ?? true);
   const problems = {
     'Give it two to four rows.': rows.length < 2 || rows.length > 4,
     [`Give it two or three of its system’s sliders: ${Object.keys(system.sliders).join(', ')}.`]:
       sliders.length < 2 || sliders.length > 3 || sliders.some((id) => !system.sliders[id]),
-    'Give it at most three meters.': meters.length > 3,
-    'A meter names clients that the system doesn’t have.': meters.some(
-      (meter) => 'clients' in meter && !system.clientGroups.some(({ label }) => label === meter.clients),
+    'Give it at most three meters.': meterLists.some(({ length }) => length > 3),
+    'A meter names clients that the system doesn’t have.': meterLists
+      .flat()
+      .some(
+        (meter) => 'clients' in meter && !system.clientGroups.some(({ label }) => label === meter.clients),
+      ),
+    'Give it three steps with different ids.':
+      steps.length !== 3 || new Set(steps.map(({ id }) => id)).size !== 3,
+    'A step names a row that doesn’t exist, or isn’t among its own.': steps.some((step) =>
+      [
+        ...(step.rows ?? []),
+        ...listTasks(step).flatMap(({ needs, misses = [] }) => [...needs, ...misses].map(({ row }) => row)),
+      ].some((row) => !isInSight(step, row)),
     ),
-    'Give it three goals with different ids.':
-      goals.length !== 3 || new Set(goals.map(({ id }) => id)).size !== 3,
-    'A goal names a row that doesn’t exist.': goals.some(({ needs }) =>
-      needs.some(({ row }) => !rows.some(({ id }) => id === row)),
+    // Its slider would otherwise set the other rows.
+    'A step leaves out a row that has sliders of its own.': steps.some((step) =>
+      rows.some(({ id, ownSliders }) => ownSliders?.length && !isInSight(step, id)),
+    ),
+    'Give each guess two to four options, and the index of one as its answer.': steps.some(
+      ({ guess }) =>
+        guess && (guess.options.length < 2 || guess.options.length > 4 || !guess.options[guess.answer]),
     ),
     'A solution sets a value that its slider doesn’t have.': sets.some(({ slider, value }) => {
       const known = system.sliders[slider];
@@ -77,23 +74,23 @@ function checkParams({ system, rows }: Playground): string[] {
   });
 }
 
-function checkGoal(playground: Playground, goal: Goal): string[] {
-  const missed = range(START_COUNT).filter((start) => !solveGoal(playground, goal, start));
+function checkStep(whole: Playground, step: Step): string[] {
+  const playground = narrowPlayground(whole, step);
+  const missed = range(START_COUNT).filter((start) => !solveStep(playground, step, start));
+  const idle = startSession(playground);
   return [
     ...(missed.length > 0
-      ? [`The solution of “${goal.id}” fails from ${missed.length} of ${START_COUNT} moments.`]
+      ? [`The solution of “${step.id}” fails from ${missed.length} of ${START_COUNT} moments.`]
       : []),
-    ...(wait(playground, goal, startSession(playground), IDLE_GAPS, 0)
-      ? [`Waiting alone meets “${goal.id}”.`]
-      : []),
+    ...(waitForTask(playground, step, idle, IDLE_GAPS, 0) ? [`Waiting alone completes “${step.id}”.`] : []),
   ];
 }
 
 /** Each row must be the best or the worst at some number, at the start or after a solution, and no two may be alike. */
 function checkRows(playground: Playground): string[] {
-  const { system, rows, meters, goals } = playground;
+  const { system, rows, meters, steps } = playground;
   const healthy = startSession(playground);
-  const solved = goals.flatMap((goal) => solveGoal(playground, goal) ?? []);
+  const solved = steps.flatMap((step) => solveStep(playground, step) ?? []);
   const columns = [healthy, ...solved].flatMap((session) =>
     range(PATIENCE_GAPS).flatMap(() => {
       session.advance(session.nowUs + system.gapUs);
@@ -119,7 +116,7 @@ export function verifyPlayground(playground: Playground): string[] {
   const errors = [...checkData(playground), ...checkParams(playground)];
   if (errors.length > 0) return errors;
   try {
-    return [...playground.goals.flatMap((goal) => checkGoal(playground, goal)), ...checkRows(playground)];
+    return [...playground.steps.flatMap((step) => checkStep(playground, step)), ...checkRows(playground)];
   } catch (error) {
     return [`It can’t be played: ${error instanceof Error ? error.message : error}`];
   }

@@ -21,13 +21,13 @@ it('names the lessons whose puzzles share an id', () => {
   ]);
 });
 
-it('fails a playground whose goal its solution doesn’t meet', async () => {
+it('fails a playground whose solution doesn’t complete its step', async () => {
   const { default: bank }: { default: Playground } = await import(
     `${process.cwd()}/lessons/cap/playground.ts`
   );
   const playground = {
     ...bank,
-    goals: bank.goals.map((goal, i) => (i === 0 ? { ...goal, solution: [] } : goal)),
+    steps: bank.steps.map((goal, i) => (i === 0 ? { ...goal, solution: [] } : goal)),
   };
   expect(await verifyLessonPuzzles({ slug: 'cap', data: {}, puzzles: [], playground })).toMatchObject([
     { id: 'playground', verdict: 'failed', detail: expect.stringContaining('fails from') },

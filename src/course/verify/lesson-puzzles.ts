@@ -32,7 +32,7 @@ export async function verifyLessonPuzzles(
   }
   if (playground) {
     const result = failOnThrow(() =>
-      failIfAny(verifyPlayground(playground), 'Each goal is met by its solution, and not by waiting.'),
+      failIfAny(verifyPlayground(playground), 'Each step is done by its solution, and not by waiting.'),
     );
     results.push({ lesson, kind: 'puzzle', id: 'playground', ...result });
   }

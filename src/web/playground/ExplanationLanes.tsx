@@ -1,7 +1,8 @@
+// biome-ignore-all lint/nursery/noInlineStyles: a playground is never prerendered.
 /** Draws an explanation's messages with the timeline's lanes. */
 
 import { max } from 'd3-array';
-import { useMemo, useRef } from 'react';
+import { type CSSProperties, useMemo, useRef } from 'react';
 import type { ExplainedLanes } from '#/course/playground/read-lanes';
 import { textWidth } from '#/engine/text-metrics';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
@@ -16,9 +17,18 @@ const AXIS_HEIGHT = 16;
 const RIGHT_MARGIN = 24;
 const TICK_DISTANCE = 110;
 /** Wider lanes are enlarged instead, as in a presentation. */
-const MAX_WIDTH = 560;
+const MAX_WIDTH = 680;
 
-export function ExplanationLanes({ lanes: { diagram, fromUs, toUs } }: { lanes: ExplainedLanes }) {
+interface ExplanationLanesProps {
+  lanes: ExplainedLanes;
+  /** A replay's time. What comes later isn't drawn. */
+  cursorUs: number | undefined;
+}
+
+export function ExplanationLanes({
+  lanes: { diagram, fromUs, toUs },
+  cursorUs = Infinity,
+}: ExplanationLanesProps) {
   const ref = useRef<HTMLDivElement>(null);
   const pixels = useElementSize(ref, 'clientWidth') ?? 0;
   const scale = Math.max(1, pixels / MAX_WIDTH);
@@ -41,10 +51,15 @@ export function ExplanationLanes({ lanes: { diagram, fromUs, toUs } }: { lanes: 
         false,
       ),
     );
-    return [...layout.drawProgress(Infinity, Infinity), ...layout.drawEvents(Infinity), ...ticks];
-  }, [diagram, axis, width, height]);
+    return [...layout.drawProgress(cursorUs, cursorUs), ...layout.drawEvents(cursorUs), ...ticks];
+  }, [diagram, axis, width, height, cursorUs]);
   return (
-    <div ref={ref} className={styles.lanes} data-part="why-lanes">
+    <div
+      ref={ref}
+      className={styles.lanes}
+      style={{ '--lanes': diagram.lanes.length } as CSSProperties}
+      data-part="why-lanes"
+    >
       <svg viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
         <SvgShapes shapes={shapes} />
       </svg>

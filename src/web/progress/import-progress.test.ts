@@ -38,7 +38,7 @@ it('names what it counts among the puzzles and drills', async () => {
   };
   const drills = { 'lamport-stamps/assigned': { cases: [{ code: '2.2.1', responses: ['1'] }] } };
   expect(await importFile(await new FakeBrowser().open(), { version: 10, puzzles, drills })).toBe(
-    'Added from a.json: progress in 1 puzzle, progress in 1 sandbox round or harder goal, progress in 2 playground goals, 1 attack on a design, 1 step of the tour, your cases of 1 assigned exercise.',
+    'Added from a.json: progress in 1 puzzle, progress in 1 sandbox round or harder goal, progress in 2 playground steps, 1 attack on a design, 1 step of the tour, your cases of 1 assigned exercise.',
   );
 });
 

@@ -11,7 +11,7 @@ const ITEM_NAMES = {
   exercise: ['the hints or result of 1 exercise', 'the hints or results of # exercises'],
   puzzle: ['progress in 1 puzzle', 'progress in # puzzles'],
   round: ['progress in 1 sandbox round or harder goal', 'progress in # sandbox rounds or harder goals'],
-  playground: ['progress in 1 playground goal', 'progress in # playground goals'],
+  playground: ['progress in 1 playground step', 'progress in # playground steps'],
   dare: ['1 attack on a design', '# attacks on designs'],
   tour: ['1 step of the tour', '# steps of the tour'],
   place: ['your place in the tour', 'your place in the tour'],

@@ -39,11 +39,11 @@ const LIGHT_LOAD_GAP_US = 200 * ms;
 const LASTING_US = 400 * ms;
 
 /**
- * - `multiplied`: served, after one dropped request had made every service time out and retry.
- * - `storm`: failed in a queue of mostly retries, at a database that isn't slow.
+ * - `retry queue`: failed in a queue of mostly retries.
+ * - `storm`: the same, at a database that isn't slow.
  * - `light storm`: the same, well after the last fault, at the database's normal speed and half of the normal load.
  */
-export type ShopTag = Status | 'multiplied' | 'storm' | 'light storm';
+export type ShopTag = Status | 'retry queue' | 'storm' | 'light storm';
 
 export interface ShopFacts {
   /** The database works on the first. */
@@ -57,7 +57,7 @@ export interface ShopFacts {
   readonly timesUs: Readonly<Record<'served' | 'failed' | 'arrived', readonly Micros[]>>;
 }
 
-export const countQueued = ({ requests }: ShopFacts): number => Math.max(0, requests.length - 1);
+const countQueued = ({ requests }: ShopFacts): number => Math.max(0, requests.length - 1);
 export const isBacklogged = (facts: ShopFacts): boolean =>
   2 * countQueued(facts) >= SHOP_PARAMS.queueCapacity;
 
@@ -66,14 +66,14 @@ export const listRecent = (timesUs: readonly Micros[], nowUs: Micros): Micros[] 
 
 const STATUSES = { ok: 'right', failed: 'error', unknown: 'unknown' } as const;
 
-function listCauseTags({ call, status, timeouts, requestCount }: EndedCall): ShopTag[] {
-  const cause = findCause(call.tries.at(status === 'right' ? 0 : -1) as Try);
-  if (cause.type === 'visit') {
-    const isFast = Math.max(...cause.workTimesUs) <= SHOP_PARAMS.databaseWorkUs;
-    return status !== 'right' && isFast && 2 * cause.retryCount > cause.aheadCount ? ['storm'] : [];
-  }
-  if (cause.entry.type !== 'dropped' || cause.entry.kind !== 'request' || status !== 'right') return [];
-  return timeouts.length === SERVICES.length && requestCount === SERVICES.length + 1 ? ['multiplied'] : [];
+function listCauseTags({ call, status }: EndedCall): ShopTag[] {
+  if (status === 'right') return [];
+  // With a much shorter timeout, which only tests set, a try can end before it has reached the database.
+  const cause: ReturnType<typeof findCause> | undefined = findCause(call.tries.at(-1) as Try);
+  if (cause?.type !== 'visit' || 2 * cause.retryCount <= cause.aheadCount) return [];
+  return Math.max(...cause.workTimesUs) <= SHOP_PARAMS.databaseWorkUs
+    ? ['retry queue', 'storm']
+    : ['retry queue'];
 }
 
 export function createShopJudge(

@@ -82,11 +82,14 @@ export const shopScene: RunningSystem<ShopFacts>['scene'] = {
 
   draw(facts, { at, view }) {
     const count = (timesUs: readonly number[]) => listRecent(timesUs, view.at).length;
+    const { served, failed } = facts.timesUs;
+    // Or else angry users would stand beside the call that ends an outage.
+    const isServing = (served.at(-1) ?? -1) > (failed.at(-1) ?? -1);
     const isRunning = view.nodes.some(({ id, status }) => id === DATABASE && status === 'running');
     return [
       ...drawCrowd(at, USERS, {
-        pleased: isBacklogged(facts) ? 0 : count(facts.timesUs.served),
-        annoyed: count(facts.timesUs.failed),
+        pleased: isBacklogged(facts) ? 0 : count(served),
+        annoyed: isServing ? 0 : count(failed),
       }),
       ...SERVICES.flatMap((node) => drawService(node, facts, at)),
       ...drawDatabase(

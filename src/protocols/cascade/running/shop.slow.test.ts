@@ -328,7 +328,6 @@ describe('the judge of a shop', () => {
           const { queue = [], running = {} } = getNodeState<TierState>(view.nodes.at(-1))?.pool ?? {};
           const jobs = [...Object.values(running), ...queue];
           expect(facts.requests.map((request) => request.isRetry)).toEqual(jobs.map(isRetry));
-          expect(shop.gauges.queue?.read(facts, run.nowUs).value).toBe(queue.length);
           for (const node of view.nodes.slice(1, -1).filter(({ status }) => status === 'running'))
             expect(facts.budgets?.[node.id]).toEqual(
               row === 1 ? getNodeState<TierState>(node)?.budget : undefined,

@@ -74,7 +74,7 @@ export const takeover: RunningSystem<TakeoverFacts, TakeoverTag> = {
   sliders: {
     // At its maximum, fewer orders wait than the shop allows. By default, it exceeds a gap, so some copy is always unsent.
     lag: {
-      label: 'Copy delay',
+      label: 'Replication lag',
       min: 0,
       max: 1000,
       step: 100,
@@ -83,7 +83,7 @@ export const takeover: RunningSystem<TakeoverFacts, TakeoverTag> = {
       format: formatMs,
       getCommands: (lagMs) => [{ verb: 'set', param: 'lagUs', value: lagMs * ms }],
     },
-    loss: { ...createLossSlider(DATABASE_LINKS), label: 'Replication loss' },
+    loss: { ...createLossSlider(DATABASE_LINKS), label: 'Messages lost between databases' },
   },
   crashable: { A: [32, 6], B: [-28, 14], C: [30, 14] },
   cuttable: [['A', 'C']],

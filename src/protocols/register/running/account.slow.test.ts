@@ -190,7 +190,10 @@ function listRequestClaims(run: RecordedRun, op: OperationRecord, all: readonly 
     [/declined \w+’s withdrawal/, () => expect(op.observation?.value).toMatchObject({ isApproved: false })],
     [new RegExp(`(?:because its own copy said|and added it to its own copy of) ${DOLLARS}`), expectOwnCopy],
     [/That copy was up to date|The answer was right only by luck/, () => expectTrue(seen)],
-    [new RegExp(`The account really had ${DOLLARS}`), (amount) => expectTrue(parseDollars(amount))],
+    [
+      new RegExp(`The account really had ${DOLLARS} before that`),
+      (amount) => expectTrue(parseDollars(amount)),
+    ],
     [/its update was stopped by the cut/, expectUpdate('cut')],
     [/its update was lost/, expectUpdate('lost')],
     [/its update came while \w was down/, expectUpdate('receiver down')],

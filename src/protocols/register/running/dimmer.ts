@@ -109,7 +109,7 @@ export const dimmer: RunningSystem<DimmerFacts, DimmerTag> = {
   },
   lanes: ['alice', 'carol', 'A', 'B', 'bob'],
   clientGroups: Object.keys(HOMES).map((node) => ({ label: capitalize(node), nodes: [node] })),
-  statusNames: { right: 'allowed', error: 'no value', unknown: 'unknown result', wrong: 'impossible' },
+  statusNames: { right: 'allowed', error: 'error', unknown: 'unknown outcome', wrong: 'impossible' },
   gapUs: 400 * ms,
   recentCount: 1,
   getRequests: (index, { read = 0 }) =>
@@ -122,7 +122,7 @@ export const dimmer: RunningSystem<DimmerFacts, DimmerTag> = {
   gauges: {},
   sliders: {
     delay: {
-      label: 'A–B delay',
+      label: 'Link delay',
       min: 20,
       max: 200,
       step: 20,
@@ -135,13 +135,13 @@ export const dimmer: RunningSystem<DimmerFacts, DimmerTag> = {
       }),
     },
     read: {
-      label: 'Bob reads at',
+      label: 'Bob reads',
       isSetting: true,
       min: 10,
       max: 390,
       step: 20,
       defaultValue: 110,
-      format: formatMs,
+      format: (afterMs) => `${formatMs(afterMs)} after the write`,
       getCommands: () => [],
     },
     loss: createLossSlider(SERVER_LINKS),

@@ -73,7 +73,7 @@ function explainLocalAnswer(decision: Decision): Explanation {
       ? namePayment(payment.request)
       : `${count} changes. The last was ${namePayment(payment.request)}`;
   const truth = isWrong(decision)
-    ? `The account really had ${formatDollars(booking.trueBalance)}.`
+    ? `The account really had ${formatDollars(booking.trueBalance)} before that.`
     : 'The answer was right only by luck.';
   const isDrawn = request.startUs - payment.request.startUs <= MAX_DRAWN_US;
   const earlier = isDrawn ? [...payment.request.messages, ...cause.updates] : [];

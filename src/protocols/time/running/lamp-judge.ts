@@ -1,7 +1,7 @@
 /** Judges the writes to a lamp. A confirmed write is wrong once a replica throws it away for an older, different one. */
 
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
-import type { Micros, Params } from '#/engine/sim';
+import type { Params } from '#/engine/sim';
 import { explainWrite } from './explain-write';
 import { type LoggedWrite, WriteLog } from './write-log';
 
@@ -18,13 +18,7 @@ export interface LampFacts {
     readonly outcome: 'ok' | 'failed' | 'unknown' | null;
     readonly isIgnored: boolean;
   } | null;
-  /** The writes that were rejected, or got no answer. */
-  readonly unconfirmedCount: number;
-  /** Null while both replicas have the same write. */
-  readonly differSinceUs: Micros | null;
-  /** How long they differed the last two times, because Ann starts at each replica in turn. */
-  readonly lastDifferencesUs: readonly Micros[];
-  /** Whether an update has been dropped since they began to differ. */
+  /** Whether an update has been dropped since the replicas began to differ. */
   readonly hasMissedUpdate: boolean;
 }
 
@@ -51,9 +45,6 @@ export function createLampJudge(
 ): RunningJudge<LampFacts> {
   let latest: LoggedWrite | undefined;
   let nowUs = 0;
-  let unconfirmedCount = 0;
-  let differSinceUs: Micros | null = null;
-  let lastDifferencesUs: readonly Micros[] = [];
   let hasMissedUpdate = false;
 
   const log = new WriteLog((write) => {
@@ -78,15 +69,8 @@ export function createLampJudge(
     onEntry(entry) {
       nowUs = entry.at;
       log.add(entry);
-      if (entry.type === 'completed' && entry.outcome !== 'ok') unconfirmedCount++;
-      if (log.copies.A !== log.copies.B) {
-        differSinceUs ??= nowUs;
-        hasMissedUpdate ||= entry.type === 'dropped' && entry.kind === 'gossip';
-      } else if (differSinceUs !== null) {
-        lastDifferencesUs = [...lastDifferencesUs.slice(-1), nowUs - differSinceUs];
-        differSinceUs = null;
-        hasMissedUpdate = false;
-      }
+      if (log.copies.A === log.copies.B) hasMissedUpdate = false;
+      else hasMissedUpdate ||= entry.type === 'dropped' && entry.kind === 'gossip';
     },
     getFacts: () => ({
       latest: latest
@@ -96,9 +80,6 @@ export function createLampJudge(
             isIgnored: latest.reportedStatus === 'wrong',
           }
         : null,
-      unconfirmedCount,
-      differSinceUs,
-      lastDifferencesUs,
       hasMissedUpdate,
     }),
   };

@@ -121,8 +121,6 @@ describe('the judge of a lamp', () => {
           lost.map(({ id }) => id).sort(),
         );
         expect(session.runs[row]?.wrongCount).toBe(lost.length);
-        const facts = session.runs[row]?.getMoment().facts as LampFacts;
-        if (judgement.findViolation('replicas agree')) expect(facts.differSinceUs).not.toBeNull();
         return lost.length > 0;
       });
       return lossy.length;
@@ -156,32 +154,18 @@ describe('the judge of a lamp', () => {
   it('shows the numbers and words that the raw trace gives', () => {
     for (const { run, oracle } of runs)
       for (const { moment } of run.outcomes.keys()) {
-        const { index, at } = moment.view;
+        const { index } = moment.view;
         const facts = moment.facts as LampFacts;
         let since: Entry | null = null;
-        const spellsUs: number[] = [];
         for (const { entry } of oracle.saves.filter((save) => save.entry.event <= index)) {
           const [a, b] = ['A', 'B'].map((node) => oracle.getStored(node, entry.event + 1)?.call);
           if (a !== b) since ??= entry;
-          else if (since) {
-            spellsUs.push(entry.at - since.at);
-            since = null;
-          }
+          else since = null;
         }
         const isPast = (entry: Entry | undefined) => entry !== undefined && entry.event <= index;
-        const unconfirmed = run.trace.filter(
-          (entry) => entry.type === 'completed' && entry.outcome !== 'ok' && isPast(entry),
-        );
         const latest = oracle.writes.findLast(({ request }) => isPast(request?.sent)) as Write;
         const outcome = isPast(run.trace[latest.op.completedEntry ?? -1]) ? latest.op.outcome : null;
-        expect([
-          lamp.gauges.outOfSync?.read(facts, at).value,
-          lamp.gauges.unconfirmed?.read(facts, at).value,
-          facts.hasMissedUpdate,
-          facts.latest,
-        ]).toEqual([
-          Math.max(...spellsUs.slice(-2), at - (since?.at ?? at)) / 1000,
-          unconfirmed.length,
+        expect([facts.hasMissedUpdate, facts.latest]).toEqual([
           oracle.messages.some(
             ({ sent, end }) =>
               sent.kind === 'gossip' &&
@@ -390,7 +374,6 @@ describe('a lamp', () => {
       const facts = run.getMoment().facts as LampFacts;
       expect(new Set(run.outcomes.map(({ status }) => status))).toEqual(new Set(['unsynced']));
       expect(facts.hasMissedUpdate).toBe(true);
-      expect(lamp.gauges.outOfSync?.read(facts, run.nowUs).value).toBeGreaterThan(4000);
     }
   });
 

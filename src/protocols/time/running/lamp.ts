@@ -3,10 +3,9 @@
 import type { Mark, Mood, ProtocolModule, SceneRun, Token } from '#/engine/contracts';
 import { asMessage } from '#/engine/contracts/selectors';
 import { formatMs, setDelay } from '#/engine/running/network-sliders';
-import type { Reading, RunningSystem, SliderValues } from '#/engine/running/running-system';
+import type { RunningSystem, SliderValues } from '#/engine/running/running-system';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
-import { formatDuration } from '#/engine/text';
 import { ms } from '#/engine/units';
 import { createClient } from '../client';
 import { clockStore, createStoreProtocol } from '../clock-store';
@@ -80,17 +79,16 @@ function drawMessage(...[message, run]: Parameters<typeof drawStoreMessage>): To
   return { ...drawStoreMessage(message, run), size: 14 };
 }
 
+function formatOffset(offsetMs: number): string {
+  if (offsetMs === 0) return 'correct';
+  return `${formatMs(Math.abs(offsetMs))} ${offsetMs < 0 ? 'slow' : 'fast'}`;
+}
+
 function describeGap({ skew = 0, delay = 0 }: SliderValues) {
   const names = [Math.abs(skew) > GAP_MS ? 'skew' : [], delay > GAP_MS ? 'delay' : []].flat();
   const isCrossed = names.length > 0;
   const comparison = isCrossed ? `: less than the ${names.join(' and ')}` : '';
   return { text: `“Off” comes ${formatMs(GAP_MS)} after “on”${comparison}.`, isCrossed };
-}
-
-/** The current difference counts once it has outlasted the last two, so that the number doesn't flicker. */
-function readOutOfSync({ differSinceUs, lastDifferencesUs }: LampFacts, nowUs: number): Reading {
-  const us = Math.max(...lastDifferencesUs, nowUs - (differSinceUs ?? nowUs));
-  return { value: us / ms, text: formatDuration(us), tone: us > GAP_MS * ms ? 'waiting' : 'plain' };
 }
 
 export const lamp: RunningSystem<LampFacts, LampTag> = {
@@ -141,17 +139,7 @@ export const lamp: RunningSystem<LampFacts, LampTag> = {
     return value ? [{ node: 'ann', op: { f: 'write', value } }] : [];
   },
   actions: {},
-  gauges: {
-    outOfSync: { read: readOutOfSync },
-    unconfirmed: {
-      isTotal: true,
-      read: ({ unconfirmedCount: value }) => ({
-        value,
-        text: String(value),
-        tone: value > 0 ? 'waiting' : 'plain',
-      }),
-    },
-  },
+  gauges: {},
   sliders: {
     skew: {
       label: 'B’s clock',
@@ -159,12 +147,12 @@ export const lamp: RunningSystem<LampFacts, LampTag> = {
       max: 300,
       step: 30,
       defaultValue: 0,
-      format: (offsetMs) => (offsetMs > 0 ? `+${formatMs(offsetMs)}` : formatMs(offsetMs).replace('-', '−')),
+      format: formatOffset,
       getCommands: (offsetMs) => [{ verb: 'clock', node: nodeId('B'), offsetUs: offsetMs * ms }],
       describeLimit: describeGap,
     },
     delay: {
-      label: 'Delay',
+      label: 'Link delay',
       min: 60,
       max: 390,
       step: 30,

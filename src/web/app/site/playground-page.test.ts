@@ -2,7 +2,14 @@
 import { lessons } from 'virtual:lessons';
 import { expect, test, vi } from 'vitest';
 import { PLAYGROUNDS } from '#/course/playground/playgrounds.fixture';
-import { clickButtons, clickWhenReady, getElement, readParts } from '#/web/ui/render.fixture';
+import {
+  click,
+  clickButtons,
+  clickWhenReady,
+  getElement,
+  readParts,
+  setInputValue,
+} from '#/web/ui/render.fixture';
 import { openSite, readMain, readTitle } from './site.fixture';
 
 const getTerm = (slug: string) => lessons.find((lesson) => lesson.slug === slug)?.term ?? '';
@@ -10,17 +17,39 @@ const listRows = () =>
   [...document.querySelectorAll<HTMLElement>('[data-row]')].map(({ dataset }) => dataset.row);
 
 test.each(['', '#gone'])(
-  'the address /playground/%s opens the bank in free play, with all controls',
+  'the address /playground/%s opens the bank’s first step, and says who is who',
   async (hash) => {
     await openSite(`/playground/${hash}`);
-    await expect.poll(listRows).toEqual(['any', 'majority', 'all']);
-    expect(readParts('goal').join()).toContain('Free play');
+    await expect.poll(listRows).toEqual(['any', 'majority']);
+    expect(readParts('question').join()).toMatch(
+      /^Alice and Bob share a bank account.*Who gets wrong balances/,
+    );
+    expect(readParts('controls')).toEqual(['Cut B off']);
+    clickButtons('Free play');
     expect(readParts('controls').join()).toMatch(/Replica timeout.*Both withdraw at once/);
   },
 );
 
+test('a playground without guesses opens in free play, and offers its challenges', async () => {
+  await openSite('/playground/#pacelc');
+  await expect.poll(() => readParts('question').join()).toContain('Change anything');
+  clickButtons('Step 3');
+  expect(readParts('question').join()).toContain('show Ann a confirmed price');
+  expect(location.search).toBe('?playground=step:3');
+});
+
+test('free play keeps its run while it writes the address, and keeps other parameters', async () => {
+  await openSite('/playground/?from=mail&playground=row:any#cap');
+  await expect.poll(listRows).toHaveLength(3);
+  const panel = getElement('[data-part=playground]');
+  setInputValue(getElement<HTMLInputElement>('[data-part=controls] input'), '200', 'input', 'change');
+  expect(location.search).toBe('?playground=row:any,delay:200&from=mail');
+  expect(getElement('[data-part=playground]')).toBe(panel);
+});
+
 test('the picker has every playground, and no lesson without one', async () => {
   await openSite('/playground/');
+  click(getElement('h1 button'));
   const links = [...getElement('nav[aria-label=Systems]').querySelectorAll('a')];
   expect(links.flatMap(({ hash }) => hash.slice(1) || []).sort()).toEqual(
     PLAYGROUNDS.map(([slug]) => slug).sort(),
@@ -29,22 +58,26 @@ test('the picker has every playground, and no lesson without one', async () => {
 
 test('another system opens without the settings of a link', async () => {
   await openSite('/playground/?playground=cut:A-B#cap');
-  await expect.poll(() => readParts('board').join()).toContain('Any replica');
+  await expect.poll(listRows).toContain('all');
+  click(getElement('h1 button'));
   clickButtons(getTerm('outbox'));
   await expect.poll(listRows).toContain('outbox');
-  expect([readTitle(), location.search]).toEqual([`Playground: ${getTerm('outbox')}`, '']);
+  expect([readTitle(), location.search]).toEqual([
+    expect.stringContaining(`Playground: ${getTerm('outbox')}`),
+    '',
+  ]);
   expect(readParts('toasts').join()).not.toContain('damaged');
 });
 
-test('a larger size has no goals, and its links and embeds keep it', async () => {
+test('a larger size has no steps, and its links and embeds keep it', async () => {
   await openSite('/playground/?playground=cut:S1-S2#raft');
   await expect.poll(readMain).toContain('2 of 3 votes');
-  expect(readParts('goal').join()).toContain('Goals');
+  expect(readMain()).toContain('Step 1');
   clickButtons('5 servers');
   await expect.poll(readMain).toContain('3 of 5 votes');
   expect([location.search, location.hash]).toEqual(['', '#raft-5']);
   expect(getElement('nav[aria-label=Servers] [aria-current=true]').textContent).toBe('5');
-  expect(readParts('goal').join()).not.toMatch(/goal/i);
+  expect(readMain()).not.toContain('Step 1');
 
   const writeText = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
   await clickWhenReady('More', 'Copy link', 'More', 'Copy embed code');

@@ -11,7 +11,7 @@ const readStatus = () => getElement('[data-part=outline] a[href="#sandbox"]').pa
 const save = (key: string, best: string[] | null = []) =>
   act(() => saveUngradedPlay(key, { moves: ['cut A B'], hints: 1, best }));
 
-test('the third goal ticks the playground', async () => {
+test('the third step ticks the playground', async () => {
   await openSite('/learn/cap/');
   for (const key of ['cap/playground a', 'cap/playground b', 'pacelc/playground c']) save(key);
   save('cap/playground c', null);
@@ -47,7 +47,7 @@ test.each([
   expect(getProgress().puzzles[key]).toMatchObject({ moves, best, restarts: 0 });
 });
 
-test('a restart clears the hints of this playground’s goals, and keeps their wins', async () => {
+test('a restart clears the hints of this playground’s steps, and keeps their wins', async () => {
   await openSite('/learn/cap/');
   act(() => getProgressStore().update('cap', (lesson) => ({ ...lesson, isIntroTouched: true })));
   for (const key of ['cap/playground a', 'pacelc/playground a']) save(key);
@@ -65,6 +65,6 @@ test.each(['round-numbers', 'free-play'])(
     expect(readParts('toasts').join()).toContain('goal has been removed');
     clickButtons('OK');
     expect(location.search + location.hash).toBe('#sandbox');
-    expect(getElement('#sandbox').closest('section')?.textContent).toContain('Run three banks side by side');
+    expect(getElement('#sandbox').closest('section')?.textContent).toContain('Run the banks side by side');
   },
 );

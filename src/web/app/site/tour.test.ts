@@ -64,17 +64,21 @@ test('an unknown screen or place opens the map, with a notice', async () => {
   expect(findButton('Stop 1')).toBeDefined();
 });
 
-test('a playground’s goal leads on, and counts in the lesson', async () => {
+test('a playground’s step leads on, and counts in the lesson', async () => {
   await openSite('/about/');
   stopClock();
   await visit('/tour/fix-the-lamp/');
   expect(findButton('Continue')).toBeUndefined();
-  setInputValue(getElement<HTMLInputElement>('[data-part=playground] input'), '-300', 'input', 'change');
-  playUntil(() => readParts('goal')[0]?.includes('Done'));
+  const slide = (value: string) =>
+    setInputValue(getElement<HTMLInputElement>('[data-part=playground] input'), value, 'input', 'change');
+  slide('-300');
+  playUntil(() => readParts('prompt')[0]?.includes('fast clock'));
+  slide('300');
+  playUntil(() => readParts('question')[0]?.includes('The answer is'));
   vi.useRealTimers();
   await expect.poll(() => getProgress().puzzles['clocks/playground outlast-a-slow-clock']?.best).toEqual([]);
   expect(readDots().at(-1)).toMatch(/, done$/);
-  expect(getElement('[data-part=goal] [data-part=next]').textContent).toContain('Continue');
+  expect(getElement('[data-part=prompt] [data-part=next]').textContent).toContain('Continue');
 });
 
 test.each([

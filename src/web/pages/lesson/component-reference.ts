@@ -198,7 +198,7 @@ const docs: ComponentDocs = {
   },
   Playground: {
     description:
-      'The lesson’s [`playground.ts`](../src/course/playground/README.md), if it has one. It stands just before the Quiz, under a heading that invites play. Introduce it in about 40 words that say what keeps running and how to read the stage. Give no goal away. What a number counts can follow below it.',
+      'The lesson’s [`playground.ts`](../src/course/playground/README.md), if it has one. It stands just before the Quiz, under a heading that invites play. Introduce it in about 40 words that say what keeps running and how to read the stage. Give no step’s answer away. What a number counts can follow below it.',
     reads: [],
     props: {},
     example: '<Playground />',

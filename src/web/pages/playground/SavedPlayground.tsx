@@ -1,12 +1,12 @@
-/** A lesson's playground, whose goals are saved in the progress. */
+/** A lesson's playground, whose steps are saved in the progress. */
 
-import { SETTINGS_PARAMETER } from '#/course/playground/settings-link';
-import { getGoalKey } from '#/course/puzzles/playground-keys';
+import { getStepKey } from '#/course/puzzles/playground-keys';
 import { PlaygroundPanel, type PlaygroundPanelProps } from '#/web/playground/PlaygroundPanel';
 import { getPuzzleProgress, type Progress } from '#/web/progress/progress';
 import { saveUngradedPlay } from '#/web/progress/use-progress';
 import { ActiveRegion } from '#/web/puzzle/frame/ActiveRegion';
-import { useSearch } from '#/web/router';
+import { useCurveWorker } from './use-curve-worker';
+import { useLinkedSettings } from './use-linked-settings';
 import { usePlaygroundAddresses } from './use-playground-addresses';
 
 interface SavedPlaygroundProps extends Pick<PlaygroundPanelProps, 'playground' | 'next' | 'isStandalone'> {
@@ -15,19 +15,22 @@ interface SavedPlaygroundProps extends Pick<PlaygroundPanelProps, 'playground' |
 }
 
 export function SavedPlayground({ slug, progress, ...props }: SavedPlaygroundProps) {
-  const linkText = new URLSearchParams(useSearch()).get(SETTINGS_PARAMETER);
-  const addresses = usePlaygroundAddresses(slug, props.isStandalone, props.playground.largerSize);
+  const { largerSize, steps } = props.playground;
+  const { key, ...link } = useLinkedSettings();
+  const addresses = usePlaygroundAddresses(slug, props.isStandalone, largerSize);
+  const measureCurve = useCurveWorker(slug, largerSize);
   return (
     <ActiveRegion>
       <PlaygroundPanel
+        key={key}
         {...props}
-        key={linkText}
-        linkText={linkText}
+        {...link}
         addresses={addresses}
-        metIds={props.playground.goals.flatMap(({ id }) =>
-          getPuzzleProgress(progress, getGoalKey(slug, id)).best ? id : [],
+        measureCurve={measureCurve}
+        doneIds={steps.flatMap(({ id }) =>
+          getPuzzleProgress(progress, getStepKey(slug, id)).best ? id : [],
         )}
-        onGoalMet={(id) => saveUngradedPlay(getGoalKey(slug, id), { moves: [], hints: 0, best: [] })}
+        onStepDone={(id) => saveUngradedPlay(getStepKey(slug, id), { moves: [], hints: 0, best: [] })}
       />
     </ActiveRegion>
   );

@@ -84,11 +84,11 @@ async function loadScreen(stop: Stop, screen: Screen, next: ReactNode): Promise<
           loadPlayground(stop.lesson),
         ),
       ]);
-      if (!playground?.goals.some(({ id }) => id === screen.goal))
+      if (!playground?.steps.some(({ id }) => id === screen.step))
         throw new Error(
-          `lessons/tour.ts needs the playground of ${stop.lesson} to have the goal '${screen.goal}'.`,
+          `lessons/tour.ts needs the playground of ${stop.lesson} to have the step '${screen.step}'.`,
         );
-      return <PlaygroundScreen slug={stop.lesson} playground={playground} goalId={screen.goal} next={next} />;
+      return <PlaygroundScreen slug={stop.lesson} playground={playground} stepId={screen.step} next={next} />;
     }
     case 'shop': {
       const [{ ShopScreen }, loaded] = await Promise.all([

@@ -1,7 +1,7 @@
 /** What the learner has done in the tour. A win in a lesson counts here too. */
 
 import { puzzles } from 'virtual:lesson-puzzle-index';
-import { getGoalKey, hasWonPlayground } from '#/course/puzzles/playground-keys';
+import { getStepKey, hasWonPlayground } from '#/course/puzzles/playground-keys';
 import { getIncidentMark } from '#/web/pages/incidents/incident-answers';
 import { getPuzzleMark, type Progress } from '#/web/progress';
 import { type Screen, type Stop, stops } from '../../../../lessons/tour';
@@ -35,7 +35,7 @@ export function isTaskDone(progress: Progress, stop: Stop, task: Task): boolean 
       const puzzleIds = puzzles.flatMap(({ id, lesson }) => (lesson === stop.lesson ? id : []));
       const wonKeys = Object.keys(progress.puzzles).filter((key) => isWon(progress, key));
       return (
-        wonKeys.includes(getGoalKey(stop.lesson, task.goal)) ||
+        wonKeys.includes(getStepKey(stop.lesson, task.step)) ||
         hasWonPlayground(stop.lesson, puzzleIds, wonKeys)
       );
     }
