@@ -25,6 +25,7 @@ const LESSON_TESTS = [
   'src/course/results/puzzle-golden.slow.test.ts',
   'src/course/results/result-golden.slow.test.ts',
   'src/course/results/lesson-results.slow.test.ts',
+  'src/course/playground/truth.slow.test.ts',
 ];
 
 interface ProcessResult {

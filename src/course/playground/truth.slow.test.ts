@@ -1,0 +1,76 @@
+/** Holds every guided playground to the checks of `check-truth.fixture.ts`, and records its curves. */
+
+import { describe, expect, it } from 'vitest';
+import type { Slider } from '#/engine/running/running-system';
+import { isQuickRun, sample } from '#/engine/sim/testing/sample.fixture';
+import {
+  checkClaim,
+  checkCurve,
+  checkNumbers,
+  checkRivals,
+  checkSafety,
+  checkWords,
+  type LessonClaims,
+} from './check-truth.fixture';
+import { FULL_SAMPLE, listCurveScripts, listStops, measureCurves, measurePoint } from './long-run';
+import { isGuided, narrowPlayground } from './playground';
+import { PLAYGROUNDS } from './playgrounds.fixture';
+
+const modules = import.meta.glob<LessonClaims>('../../../lessons/*/tests/claims.fixture.ts', {
+  eager: true,
+  import: 'default',
+});
+/** Set by `npm run lesson`. */
+const onlySlug = process.env.FAULTLINE_CHECKED_LESSON;
+const guided = PLAYGROUNDS.filter(([, playground]) => isGuided(playground));
+const getPath = (slug: string, file: string) => `../../../lessons/${slug}/${file}`;
+
+it('has claims for exactly the guided playgrounds', () =>
+  expect(Object.keys(modules).sort()).toEqual(
+    guided.map(([slug]) => getPath(slug, 'tests/claims.fixture.ts')).sort(),
+  ));
+
+describe.each(guided.filter(([slug]) => slug === (onlySlug ?? slug)))(
+  'the playground of %s',
+  (slug, playground) => {
+    const { safeRows, steps } = modules[getPath(slug, 'tests/claims.fixture.ts')] as LessonClaims;
+
+    if (isQuickRun && !onlySlug)
+      it.each(playground.steps)('has recorded the curves of $id, judging by a sample', (step) => {
+        const slider = step.curve?.slider ?? '';
+        const recorded = playground.curves?.[step.id] ?? [];
+        const scripts = listCurveScripts(step);
+        expect(recorded.map((points) => points.map(({ at }) => at))).toEqual(
+          scripts.map(() => listStops(playground.system.sliders[slider] as Slider)),
+        );
+        for (const [index, script] of scripts.entries())
+          for (const point of sample(recorded[index] ?? [], 12))
+            expect(point).toEqual(
+              measurePoint(narrowPlayground(playground, step), script, slider, point.at, FULL_SAMPLE),
+            );
+      });
+    else
+      it('has recorded its curves', async () => {
+        const json = JSON.stringify(measureCurves(playground)).replaceAll('{"at"', '\n{"at"');
+        await expect(`${json}\n`).toMatchFileSnapshot(getPath(slug, 'curves.json'));
+      });
+
+    it('treats its designs alike', () => expect(checkRivals(playground)).toEqual([]));
+
+    it('makes every unsafe design fail, and no safe one', () =>
+      expect(checkSafety(playground, safeRows)).toEqual([]));
+
+    describe.each(playground.steps)('step $id', (step) => {
+      const claims = steps[step.id] ?? [];
+
+      it('has a claim for what it says', () => expect(checkWords(step, claims)).toEqual([]));
+
+      it('shows true numbers', () =>
+        expect([...checkNumbers(playground, step), ...checkCurve(playground, step)]).toEqual([]));
+
+      it.each(claims)('is right that $quote', (claim) =>
+        expect(checkClaim(playground, step, claim)).toEqual([]),
+      );
+    });
+  },
+);
