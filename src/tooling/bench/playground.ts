@@ -1,218 +1,151 @@
-// Measures every playground: its cost beside the bare simulator, its memory after an hour, and on the built page, how
-// it follows a learner. Run `npm run build` first.
+// Measures every playground on the built page, and its memory and curves without one. Run `npm run build` first.
+// `FAULTLINE_BENCH_BASELINE` names the `dist` folder of 5.0, whose single stage is the measure of a frame.
+import { execFile } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
-import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { type Browser, chromium } from '@playwright/test';
-import { maxIndex } from 'd3-array';
-import type { Playground } from '#/course/playground/playground';
-import { createEndlessSimulation } from '#/engine/running/endless-run';
-import { createChangeSource, resetSession } from '#/engine/running/random-play.fixture';
-import { type Change, Session } from '#/engine/running/session';
-import type { EntryOf } from '#/engine/sim';
-import { second } from '#/engine/units';
+import { promisify } from 'node:util';
+import { type Browser, type CDPSession, chromium, type Page } from '@playwright/test';
+import { range } from 'd3-array';
+import { measureFreeCurve } from '#/course/playground/free-curve';
+import { type Playground, startSession } from '#/course/playground/playground';
 import { ensureBrowser } from '../scripts/browsers.mjs';
 import { serve } from '../scripts/serve.mjs';
-import { collectGarbage, median, medianRatio, type ReportRow, timeInterleaved } from './measure';
+import type { ReportRow } from './measure';
 
-const goals = { frames: 1, lateFraction: 0.05, overhead: 1.3, growth: 1.2 };
-const CPU_SLOWDOWN = 4;
-/** A frame is late if it takes this many times the paused page's median frame. */
-const LATE_FACTOR = 1.5;
-const SAMPLE_MS = 8_000;
-const MINUTE_US = 60 * second;
-/** A quiet system's session is small and varies with its seed, but is quick to play, so more of them are measured. */
-const MIN_SESSIONS = 2;
-const MAX_SESSIONS = 6;
-const SESSIONS_BUDGET_MS = 7_000;
+declare global {
+  interface Window {
+    playgroundProbes: {
+      drag(firstFrame: number, count: number): Promise<void>;
+      release(): Promise<void>;
+      countFramesToCrash(): Promise<number>;
+      countFramesToMarker(): Promise<number>;
+    };
+  }
+}
+
+const DEVICES = [
+  { name: 'laptop', viewport: { width: 1280, height: 800 }, goal: 1 },
+  { name: 'phone', viewport: { width: 390, height: 664 }, goal: 0.8 },
+];
+/** A busy machine inflates even CPU time, so the pages take turns after this many frames. */
+const BLOCK_FRAMES = 15;
+/** The first block only warms up. */
+const BLOCK_COUNT = 5;
+const MAX_ROUGH_MS = 300;
+/** A rough curve has at least this many points. */
+const ROUGH_POINTS = 4;
 
 const lessons = new URL('../../../lessons/', import.meta.url);
-const dist = fileURLToPath(new URL('../../../dist/', import.meta.url));
-const probes = fileURLToPath(new URL('./lesson-probes.js', import.meta.url));
+const getPath = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
 
-/** A change, and the time up to which the session then runs. */
-interface Step {
-  readonly change: Change;
-  readonly toUs: number;
+interface Site {
+  readonly url: string;
+  readonly page: Page;
+  readonly devTools: CDPSession;
 }
 
-/** @param steps Receives what was played. */
-function playUntil(session: Session, endUs: number, seed: number, steps?: Step[]): Session {
-  const { drawChange, drawWaitUs } = createChangeSource(session.system, seed);
-  while (session.nowUs < endUs) {
-    const step = { change: drawChange(), toUs: session.nowUs + 4 * drawWaitUs() };
-    session.apply(step.change);
-    session.advance(step.toUs);
-    steps?.push(step);
-  }
-  return session;
-}
-
-/** Every case replays a recording, so that none pays for drawing the changes. */
-function measureOverhead(slug: string, { system, rows }: Playground): ReportRow[] {
-  const commands = rows.map((): EntryOf<'command'>[] => []);
-  const recorded = new Session(
-    system,
-    rows,
-    (row, entry) => entry.type === 'command' && commands[row]?.push(entry),
-  );
-  const steps: Step[] = [];
-  playUntil(recorded, 5 * MINUTE_US, 1, steps);
-  const runSession = () => {
-    const session = new Session(system, rows);
-    for (const { change, toUs } of steps) {
-      session.apply(change);
-      session.advance(toUs);
-    }
-    return session;
-  };
-  const runSimulator = (options: Parameters<typeof createEndlessSimulation>[2]) =>
-    rows.map(({ params }, row) => {
-      const simulation = createEndlessSimulation(system, params, options);
-      for (const { command, at } of commands[row] ?? []) {
-        simulation.run(at);
-        simulation.apply(command, at);
-      }
-      return simulation.run(recorded.nowUs).index;
-    });
-  const times = timeInterleaved(
-    {
-      session: runSession,
-      bare: () => runSimulator({ trace: null }),
-      traced: () => runSimulator({ trace: null, sink: () => {} }),
-    },
-    5,
-  );
-  const ratio = medianRatio(times.session, times.bare);
-  const msPerSecond = median(times.session) / (recorded.nowUs / second);
-  return [
-    {
-      label: `${slug}: all rows beside the bare simulator`,
-      measured: `${ratio.toFixed(2)} times (${msPerSecond.toFixed(2)} ms per second)`,
-      goal: `at most ${goals.overhead}`,
-      isMet: ratio <= goals.overhead,
-    },
-    {
-      label: `${slug}: all rows beside the simulator with its trace`,
-      measured: `${medianRatio(times.session, times.traced).toFixed(2)} times`,
-    },
-  ];
-}
-
-/** Waits first, because the compiler's background jobs can hold on to a run. */
-async function measureHeap(): Promise<number> {
-  for (let round = 0; round < 3; round++) {
-    await setTimeout(30);
-    collectGarbage();
-  }
-  return process.memoryUsage().heapUsed;
-}
-
-/** Returns the mean size of some sessions. It plays `maxCount` of them, or fewer if they take too long. */
-async function measureSessions({ system, rows }: Playground, durationUs: number, maxCount: number) {
-  const sessions: Session[] = [];
-  // In a function of its own, so that no variable of this one still holds a session.
-  const addSession = () => {
-    const session = playUntil(new Session(system, rows), durationUs, sessions.length);
-    // All are measured in the same state, because a session keeps more messages of healthy requests.
-    resetSession(session);
-    session.advance(session.nowUs + 20 * second);
-    sessions.push(session);
-  };
-  const endMs = performance.now() + SESSIONS_BUDGET_MS;
-  while (sessions.length < (performance.now() < endMs ? maxCount : MIN_SESSIONS)) addSession();
-  const count = sessions.length;
-  const runs = sessions.flatMap((session) => session.runs.map((run) => new WeakRef(run)));
-  const heapBytes = await measureHeap();
-  sessions.length = 0;
-  const sizeKb = (heapBytes - (await measureHeap())) / count / 1000;
-  if (runs.some((run) => run.deref())) throw new Error('A run was not freed, so its size is unknown.');
-  return { count, sizeKb };
-}
-
-async function measureGrowth(slug: string, playground: Playground): Promise<ReportRow> {
-  const { count, sizeKb: lateKb } = await measureSessions(playground, 60 * MINUTE_US, MAX_SESSIONS);
-  const { sizeKb: earlyKb } = await measureSessions(playground, 6 * MINUTE_US, count);
-  return {
-    label: `${slug}: memory after 60 minutes beside that after 6`,
-    measured: `${(lateKb / earlyKb).toFixed(2)} times (${Math.round(lateKb)} kB)`,
-    goal: `at most ${goals.growth}`,
-    isMet: lateKb / earlyKb <= goals.growth,
-  };
-}
-
-function findBusiestRow({ system, rows }: Playground): string | undefined {
-  const { runs } = playUntil(new Session(system, rows), MINUTE_US, 1);
-  return rows[maxIndex(runs, ({ index }) => index)]?.id;
-}
-
-async function measurePage(
-  browser: Browser,
-  siteUrl: string,
-  slug: string,
-  playground: Playground,
-): Promise<ReportRow[]> {
-  const page = await browser.newPage({ viewport: { width: 390, height: 664 }, serviceWorkers: 'block' });
-  await page.addInitScript({ path: probes });
-  // A link's settings leave out the goals, which would pause.
-  await page.goto(`${siteUrl}learn/${slug}/?playground=row:${findBusiestRow(playground)}#sandbox`);
-  const panel = page.locator('[data-part=playground]');
-  await panel.getByRole('button', { name: 'Run faster' }).click();
-  await panel.getByRole('button', { name: 'Pause' }).click();
-  const sampleFrames = (ms: number) => page.evaluate((time) => window.lessonProbes.sampleFrames(time), ms);
-  const lateMs = LATE_FACTOR * median(await sampleFrames(1_000));
-  await panel.getByRole('button', { name: 'Run', exact: true }).click();
+async function openSite(browser: Browser, url: string): Promise<Site> {
+  const page = await browser.newPage({ serviceWorkers: 'block' });
+  await page.addInitScript({ path: getPath('./playground-probes.js') });
   const devTools = await page.context().newCDPSession(page);
-  await devTools.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
-  const box = await panel.getByRole('slider').first().boundingBox();
-  if (!box) throw new Error('The playground shows no slider.');
-  const moveTo = (share: number) => page.mouse.move(box.x + share * box.width, box.y + box.height / 2);
-  await moveTo(0.1);
-  await page.mouse.down();
-  const sampling = sampleFrames(SAMPLE_MS);
-  for (const startMs = performance.now(); performance.now() - startMs < SAMPLE_MS; )
-    await moveTo(0.3 - 0.25 * Math.cos((performance.now() - startMs) / 400));
-  const framesMs = await sampling;
-  await page.mouse.up();
-  const frames = await panel
-    .getByRole('button', { name: /^Crash / })
-    .first()
-    .evaluate((button: HTMLElement) => window.lessonProbes.crashNode(button));
-  await page.close();
-  const lateFraction = framesMs.filter((ms) => ms > lateMs).length / framesMs.length;
-  return [
-    {
-      label: `${slug}: from a crash to the stage`,
-      measured: `${frames} frames`,
-      goal: `${goals.frames}`,
-      isMet: frames <= goals.frames,
-    },
-    {
-      label: `${slug}: late frames while dragging, CPU ${CPU_SLOWDOWN} times slower`,
-      measured: `${(100 * lateFraction).toFixed(1)} % of ${framesMs.length}`,
-      goal: `under ${100 * goals.lateFraction} %`,
-      isMet: lateFraction < goals.lateFraction,
-    },
-  ];
+  await devTools.send('Performance.enable', { timeDomain: 'threadTicks' });
+  return { url, page, devTools };
+}
+
+async function openPlayground({ url, page }: Site, slug: string, settings: string): Promise<void> {
+  await page.goto(`${url}playground/?playground=${settings}#${slug}`);
+  await page.waitForSelector('[data-part=stage] canvas', { state: 'attached' });
+}
+
+async function readCpuMs({ devTools }: Site): Promise<number> {
+  const { metrics } = await devTools.send('Performance.getMetrics');
+  return 1000 * (metrics.find(({ name }) => name === 'ThreadTime')?.value ?? Number.NaN);
+}
+
+/** Returns each site's main-thread CPU time per dragged frame. */
+async function measureDrag(sites: readonly Site[]): Promise<number[]> {
+  const totals = sites.map(() => 0);
+  for (const block of range(BLOCK_COUNT))
+    for (const [index, site] of sites.entries()) {
+      const startMs = await readCpuMs(site);
+      await site.page.evaluate(([first, count]) => window.playgroundProbes.drag(first, count), [
+        block * BLOCK_FRAMES,
+        BLOCK_FRAMES,
+      ] as const);
+      if (block > 0) totals[index] = (totals[index] as number) + (await readCpuMs(site)) - startMs;
+    }
+  return totals.map((ms) => ms / ((BLOCK_COUNT - 1) * BLOCK_FRAMES));
+}
+
+const reportFrames = (label: string, frames: number): ReportRow => ({
+  label,
+  measured: `${frames} frames`,
+  goal: '1',
+  isMet: frames <= 1,
+});
+
+async function* measurePages(sites: readonly [Site, ...Site[]], slug: string, { rows, steps }: Playground) {
+  const [own] = sites;
+  await Promise.all(sites.map((site) => openPlayground(site, slug, `row:${rows[0]?.id}`)));
+  for (const { name, viewport, goal } of DEVICES) {
+    await Promise.all(sites.map(({ page }) => page.setViewportSize(viewport)));
+    const [ms = 0, baselineMs] = await measureDrag(sites);
+    const label = `${slug}: CPU per dragged frame on a ${name}`;
+    if (baselineMs === undefined) yield { label, measured: `${ms.toFixed(1)} ms` };
+    else {
+      const measured = `${(ms / baselineMs).toFixed(2)} times 5.0 (${ms.toFixed(1)} ms)`;
+      yield { label, measured, goal: `at most ${goal}`, isMet: ms / baselineMs <= goal };
+    }
+  }
+  await own.page.evaluate(() => window.playgroundProbes.release());
+  yield reportFrames(
+    `${slug}: from a crash to the stage`,
+    await own.page.evaluate(() => window.playgroundProbes.countFramesToCrash()),
+  );
+  const index = steps.findIndex(({ curve }) => curve);
+  if (index < 0) return;
+  await openPlayground(own, slug, `step:${index + 1}`);
+  yield reportFrames(
+    `${slug}: from a slider to the number and the marker`,
+    await own.page.evaluate(() => window.playgroundProbes.countFramesToMarker()),
+  );
+}
+
+function measureRoughCurve(slug: string, playground: Playground): ReportRow {
+  const request = { slider: playground.sliders[0] as string, settings: startSession(playground).settings };
+  const start = process.cpuUsage();
+  for (const { points } of measureFreeCurve(playground, request)) if (points.length >= ROUGH_POINTS) break;
+  const ms = Math.round(process.cpuUsage(start).user / 1000);
+  return {
+    label: `${slug}: CPU for a rough curve`,
+    measured: `${ms} ms`,
+    goal: `at most ${MAX_ROUGH_MS} ms`,
+    isMet: ms <= MAX_ROUGH_MS,
+  };
 }
 
 export async function* run(): AsyncIterable<ReportRow> {
   const getUrl = (slug: string) => new URL(`${slug}/playground.ts`, lessons);
   const chosen = process.env.FAULTLINE_BENCH_LESSONS?.split(',') ?? readdirSync(lessons);
   const slugs = chosen.filter((slug) => !slug.includes('.') && existsSync(getUrl(slug)));
-  const playgrounds = new Map<string, Playground>();
-  for (const slug of slugs) playgrounds.set(slug, (await import(getUrl(slug).href)).default);
-  for (const [slug, playground] of playgrounds) {
-    yield* measureOverhead(slug, playground);
-    yield await measureGrowth(slug, playground);
-  }
-  const server = await serve({ root: dist, port: 0 });
+  const memory = promisify(execFile)(process.execPath, [
+    ...process.execArgv,
+    getPath('./playground-memory.ts'),
+    ...slugs,
+  ]);
+  const roots = [getPath('../../../dist/'), process.env.FAULTLINE_BENCH_BASELINE ?? []].flat();
+  const servers = await Promise.all(roots.map((root) => serve({ root, port: 0 })));
   const browser = await chromium.launch({ executablePath: (await ensureBrowser('chromium')).path });
   try {
-    for (const [slug, playground] of playgrounds)
-      yield* await measurePage(browser, server.url, slug, playground);
+    const sites = (await Promise.all(servers.map(({ url }) => openSite(browser, url)))) as [Site, ...Site[]];
+    for (const slug of slugs) {
+      const playground: Playground = (await import(getUrl(slug).href)).default;
+      yield* measurePages(sites, slug, playground);
+      yield measureRoughCurve(slug, playground);
+    }
   } finally {
     await browser.close();
-    await server.close();
+    await Promise.all(servers.map((server) => server.close()));
   }
+  for (const line of (await memory).stdout.trim().split('\n')) yield JSON.parse(line);
 }
