@@ -76,10 +76,11 @@ test('the offline cache fits the budget', { tag: '@size' }, () => {
 
 test('a protocol is bundled once for the page and once for workers', { tag: '@slow' }, () => {
   const assets = join(dist, 'assets');
-  // The lesson says the same sentence, so its text and the search's are left out.
+  // The lesson says the same sentence, so its text and the search's are left out. So is the copy of the
+  // playgrounds' worker, which only a learner who asks for curves downloads.
   const copies = readdirSync(assets).filter(
     (name) =>
-      !/^(?:lesson\.|search-)/.test(name) &&
+      !/^(?:lesson\.|search-|online\.)/.test(name) &&
       readFileSync(join(assets, name)).includes('The lock service is a single server.'),
   );
   expect(copies).toHaveLength(2);
