@@ -11,6 +11,8 @@ import { expect, type Page, test } from './support/fixtures';
 async function removePopover(context: BrowserContext): Promise<void> {
   await context.route(/(\/|\.js|\.css)$/, async (route) => {
     const response = await route.fetch({
+      // The server may close an idle connection just as it is used again.
+      maxRetries: 2,
       url: route
         .request()
         .url()
