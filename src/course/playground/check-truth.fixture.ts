@@ -4,7 +4,7 @@ import { cross, least, range } from 'd3-array';
 import { getLabels } from '#/engine/presentation/labels';
 import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
 import type { RunningSystem, Slider } from '#/engine/running/running-system';
-import { getLinkId } from '#/engine/running/session';
+import { getLinkId, type Script } from '#/engine/running/session';
 import { traceMessages } from '#/engine/running/trace-oracle.fixture';
 import type { Entry, Json, Params } from '#/engine/sim';
 import { isQuickRun, sample } from '#/engine/sim/testing/sample.fixture';
@@ -25,7 +25,6 @@ import {
   narrowPlayground,
   type Playground,
   type Row,
-  type Script,
   type Step,
 } from './playground';
 import { readMeter } from './read-meter';

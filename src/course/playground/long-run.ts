@@ -2,6 +2,7 @@
 
 import { mean, range, sum } from 'd3-array';
 import type { Outcome, RunningSystem, Slider } from '#/engine/running/running-system';
+import type { Script } from '#/engine/running/session';
 import { ms } from '#/engine/units';
 import {
   type CurvePoint,
@@ -9,7 +10,6 @@ import {
   type Meter,
   narrowPlayground,
   type Playground,
-  type Script,
   type Step,
   startSession,
 } from './playground';

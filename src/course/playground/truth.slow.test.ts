@@ -30,47 +30,50 @@ it('has claims for exactly the guided playgrounds', () =>
     guided.map(([slug]) => getPath(slug, 'tests/claims.fixture.ts')).sort(),
   ));
 
-describe.each(guided.filter(([slug]) => slug === (onlySlug ?? slug)))(
-  'the playground of %s',
-  (slug, playground) => {
-    const { safeRows, steps } = modules[getPath(slug, 'tests/claims.fixture.ts')] as LessonClaims;
+const chosen = guided.filter(([slug]) => slug === (onlySlug ?? slug));
+const getClaims = (slug: string) => modules[getPath(slug, 'tests/claims.fixture.ts')] as LessonClaims;
 
-    if (isQuickRun && !onlySlug)
-      it.each(playground.steps)('has recorded the curves of $id, judging by a sample', (step) => {
-        const slider = step.curve?.slider ?? '';
-        const recorded = playground.curves?.[step.id] ?? [];
-        const scripts = listCurveScripts(step);
-        expect(recorded.map((points) => points.map(({ at }) => at))).toEqual(
-          scripts.map(() => listStops(playground.system.sliders[slider] as Slider)),
-        );
-        for (const [index, script] of scripts.entries())
-          for (const point of sample(recorded[index] ?? [], 12))
-            expect(point).toEqual(
-              measurePoint(narrowPlayground(playground, step), script, slider, point.at, FULL_SAMPLE),
-            );
-      });
-    else
-      it('has recorded its curves', async () => {
-        const json = JSON.stringify(measureCurves(playground)).replaceAll('{"at"', '\n{"at"');
-        await expect(`${json}\n`).toMatchFileSnapshot(getPath(slug, 'curves.json'));
-      });
+describe.each(chosen)('the words of %s', (slug, { steps, curves, system }) => {
+  it.each(steps)('have a claim for what $id says', (step) =>
+    expect(checkWords(step, getClaims(slug).steps[step.id] ?? [])).toEqual([]),
+  );
 
-    it('treats its designs alike', () => expect(checkRivals(playground)).toEqual([]));
+  it.each(steps)('have a point for every stop of the curves of $id', (step) =>
+    expect((curves?.[step.id] ?? []).map((points) => points.map(({ at }) => at))).toEqual(
+      listCurveScripts(step).map(() => listStops(system.sliders[step.curve?.slider ?? ''] as Slider)),
+    ),
+  );
+});
 
-    it('makes every unsafe design fail, and no safe one', () =>
-      expect(checkSafety(playground, safeRows)).toEqual([]));
+describe.each(isQuickRun ? sample(chosen, 8) : chosen)('the playground of %s', (slug, playground) => {
+  const { safeRows, steps } = getClaims(slug);
 
-    describe.each(playground.steps)('step $id', (step) => {
-      const claims = steps[step.id] ?? [];
-
-      it('has a claim for what it says', () => expect(checkWords(step, claims)).toEqual([]));
-
-      it('shows true numbers', () =>
-        expect([...checkNumbers(playground, step), ...checkCurve(playground, step)]).toEqual([]));
-
-      it.each(claims)('is right that $quote', (claim) =>
-        expect(checkClaim(playground, step, claim)).toEqual([]),
-      );
+  if (isQuickRun && !onlySlug)
+    it.each(playground.steps)('has recorded the curves of $id, judging by a sample', (step) => {
+      const slider = step.curve?.slider ?? '';
+      for (const [index, script] of listCurveScripts(step).entries())
+        for (const point of sample(playground.curves?.[step.id]?.[index] ?? [], 12))
+          expect(point).toEqual(
+            measurePoint(narrowPlayground(playground, step), script, slider, point.at, FULL_SAMPLE),
+          );
     });
-  },
-);
+  else if (playground.steps.some(({ curve }) => curve))
+    it('has recorded its curves', async () => {
+      const json = JSON.stringify(measureCurves(playground)).replaceAll('{"at"', '\n{"at"');
+      await expect(`${json}\n`).toMatchFileSnapshot(getPath(slug, 'curves.json'));
+    });
+
+  it('treats its designs alike', () => expect(checkRivals(playground)).toEqual([]));
+
+  it('makes every unsafe design fail, and no safe one', () =>
+    expect(checkSafety(playground, safeRows)).toEqual([]));
+
+  describe.each(playground.steps)('step $id', (step) => {
+    it('shows true numbers', () =>
+      expect([...checkNumbers(playground, step), ...checkCurve(playground, step)]).toEqual([]));
+
+    it.each(steps[step.id] ?? [])('is right that $quote', (claim) =>
+      expect(checkClaim(playground, step, claim)).toEqual([]),
+    );
+  });
+});

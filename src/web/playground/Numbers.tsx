@@ -35,7 +35,7 @@ export function Numbers({ numbers, title }: { numbers: readonly ShownNumber[]; t
               <b>{attachUnits(reading.text)}</b>{' '}
               <span>
                 {meter.type === 'ruined' && 'of '}
-                {meter.label} {suffix} {formatParts(reading)}
+                {(reading.value === 1 && meter.singular) || meter.label} {suffix} {formatParts(reading)}
               </span>
             </>
           )}
