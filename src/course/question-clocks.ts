@@ -53,11 +53,11 @@ export function runClockScript<S>(
 
 export const clockNames = ['lamport', 'vector', 'hlc'] as const;
 export type ClockName = (typeof clockNames)[number];
-export type Row = readonly number[];
+export type Stamp = readonly number[];
 
 interface QuestionClock<S> {
   readonly rules: LogicalClock<S>;
-  readonly toRow: (timestamp: S, nodes: readonly string[]) => Row;
+  readonly toRow: (timestamp: S, nodes: readonly string[]) => Stamp;
 }
 
 const lamport: QuestionClock<number> = { rules: lamportClock, toRow: (timestamp) => [timestamp] };

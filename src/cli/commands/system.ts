@@ -18,7 +18,7 @@ import {
   type SavedSystem,
 } from '#/course/system/stored-systems';
 import type { System } from '#/course/system/system';
-import { computeTable, type Row } from '#/course/system/table';
+import { computeTable, type FaultRow } from '#/course/system/table';
 import { formatCount, getErrorMessage } from '#/engine/text';
 import { type ConfigureCommand, formatTable, getExitCode, UsageError } from '../command';
 import type { JsonOutput } from '../output-schemas';
@@ -100,7 +100,7 @@ function findSystem(
   return readSystem(source.slice(source.indexOf(LINK_PREFIX) + LINK_PREFIX.length).trim());
 }
 
-function toJson(system: System, row: Row): RowOutput {
+function toJson(system: System, row: FaultRow): RowOutput {
   const { title, recovery, reasons, findings, checks, loads, assumptions } = createReport(system, row);
   return {
     fault: getFaultKey(row.fault),

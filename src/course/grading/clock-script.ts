@@ -1,6 +1,6 @@
 /** The events of a space-time diagram: their timestamps, and the chains of messages between them. */
 
-import { questionClocks, type Row, runClockScript } from '../question-clocks';
+import { questionClocks, runClockScript, type Stamp } from '../question-clocks';
 import type { QuestionOf } from '../schema/quiz';
 
 export type ClockScript = Pick<QuestionOf<'fill-clocks'>, 'clock' | 'nodes' | 'events'>;
@@ -11,17 +11,17 @@ export interface StampedEvent extends ClockEvent {
   readonly index: number;
   /** The index of its node. */
   readonly lane: number;
-  readonly row: Row;
+  readonly row: Stamp;
   /** `row` as text. */
   readonly stamp: string;
   /** The node's previous timestamp. */
-  readonly previous: Row;
+  readonly previous: Stamp;
   /** The event that sent its message, if it is a receive. */
   readonly send: StampedEvent | undefined;
 }
 
 /** Formats a timestamp in the lessons' notation: "3", "A1 C2" or "100 + 1". */
-export function formatStamp({ clock, nodes }: ClockScript, row: Row): string {
+export function formatStamp({ clock, nodes }: ClockScript, row: Stamp): string {
   if (clock !== 'vector') return row.join(' + ');
   return nodes.flatMap((node, i) => (row[i] ? `${node[0]}${row[i]}` : [])).join(' ') || 'all zeros';
 }

@@ -2,7 +2,7 @@
 
 import { range } from 'd3-array';
 import { formatList } from '#/engine/text';
-import type { Row } from '../question-clocks';
+import type { Stamp } from '../question-clocks';
 import { type ClockScript, describeEvent, formatStamp, type StampedEvent, stampEvents } from './clock-script';
 import type { Skill, SkillAnswer, SkillStep } from './skill-step';
 
@@ -28,9 +28,9 @@ const STAMP_MISTAKES = {
 } as const;
 
 /** A misconception, and the timestamp that it gives. That may happen to be the right one. */
-type WrongRule = readonly [mistake: keyof typeof STAMP_MISTAKES, row: Row];
+type WrongRule = readonly [mistake: keyof typeof STAMP_MISTAKES, row: Stamp];
 
-const merge = (first: Row, ...others: readonly Row[]): Row =>
+const merge = (first: Stamp, ...others: readonly Stamp[]): Stamp =>
   first.map((n, i) => Math.max(n, ...others.map((row) => row[i] ?? 0)));
 
 function listHybridRules({
@@ -62,7 +62,7 @@ export function listWrongRules(
   if (clock === 'hlc') return listHybridRules(event);
   const { index, lane, previous, send } = event;
   const isVector = clock === 'vector';
-  const tick = (row: Row) => row.map((n, i) => (!isVector || i === lane ? n + 1 : n));
+  const tick = (row: Stamp) => row.map((n, i) => (!isVector || i === lane ? n + 1 : n));
   const earlier = events.slice(0, index);
   const known = merge(previous, send?.row ?? previous);
   const rules: WrongRule[] = [['skipsEvent', known]];
@@ -121,10 +121,10 @@ export function listSlots({ clock, nodes, events }: ClockScript): readonly Slot[
 }
 
 /** Returns true if the slots offer every number of a timestamp. */
-export const canEnter = (script: ClockScript, row: Row): boolean =>
+export const canEnter = (script: ClockScript, row: Stamp): boolean =>
   listSlots(script).every(({ values }, i) => values.includes(row[i] ?? 0));
 
-export const formatStampResponse = (eventId: string, row: Row): string => `${eventId}:${row.join()}`;
+export const formatStampResponse = (eventId: string, row: Stamp): string => `${eventId}:${row.join()}`;
 
 function getStep(stampCase: StampCase, accepted: readonly string[]): SkillStep | null {
   const event = listAskedEvents(stampCase)[accepted.length];
@@ -133,7 +133,7 @@ function getStep(stampCase: StampCase, accepted: readonly string[]): SkillStep |
   const rules = listWrongRules(stampCase, stampEvents(stampCase), event);
   const arrival = send ? `the message carries ${send.stamp}` : 'nothing arrives';
   const reason = `${node} had ${formatStamp(stampCase, previous)}, and ${arrival}. ${describeRule(stampCase, event)}`;
-  const grade = (row: Row): SkillAnswer => {
+  const grade = (row: Stamp): SkillAnswer => {
     const id = formatStampResponse(event.id, row);
     const text = formatStamp(stampCase, row);
     if (row.join() === event.row.join())

@@ -10,7 +10,7 @@ import {
   type System,
   type Users,
 } from './system';
-import { computeHealthy, computeRow, type Row } from './table';
+import { computeHealthy, computeRow, type FaultRow } from './table';
 
 /** Creates a system with one kind of request, which starts at the first part. */
 export const createSystem = (
@@ -30,7 +30,7 @@ export const createSystem = (
 export function runCase(
   system: System,
   fault: Fault | null,
-): Row & { readonly measures: NonNullable<Row['measures']> } {
+): FaultRow & { readonly measures: NonNullable<FaultRow['measures']> } {
   const healthy = computeHealthy(system);
   const row = fault ? computeRow(system, fault, healthy.baseline) : healthy.row;
   if (!row.measures) throw new Error('The case is too large to simulate.');

@@ -7,9 +7,9 @@ import { EXAMPLES } from './examples';
 import { createReport } from './report';
 import { getDamageShare } from './run/damage';
 import { createCall, createPart, type System } from './system';
-import type { Row } from './table';
+import type { FaultRow } from './table';
 
-const listFacts = ({ reasons }: Row) => reasons.flatMap(({ facts }) => facts);
+const listFacts = ({ reasons }: FaultRow) => reasons.flatMap(({ facts }) => facts);
 
 describe('the shop without Recommendations', () => {
   const { shop } = EXAMPLES;

@@ -11,11 +11,11 @@ import type { Measures } from './run/measure';
 import type { Shares } from './run/shares';
 import { isStuck, type Tone } from './symptoms';
 import { getPart, type System } from './system';
-import type { Row } from './table';
+import type { FaultRow } from './table';
 
 export interface Table {
   readonly system: System;
-  readonly rows: readonly Row[];
+  readonly rows: readonly FaultRow[];
 }
 
 /** One row's changes in one direction, such as "Check out fails: 100 % → 0 %". */
@@ -66,7 +66,7 @@ const MIN_START_S = 10;
 /** @param startS The length of the fault's start, which must be the same for both rows and include their onsets. */
 function listMetrics(
   system: System,
-  { reasons, shock }: Row,
+  { reasons, shock }: FaultRow,
   measures: Measures,
   startS: number,
 ): Map<string, Metric> {
@@ -126,19 +126,19 @@ function listMetrics(
 }
 
 const TONE_RANKS: Readonly<Record<Tone, number>> = { fine: 0, unknown: 1, warning: 2, harm: 3 };
-const getRank = ({ verdict, measures }: Row) =>
+const getRank = ({ verdict, measures }: FaultRow) =>
   TONE_RANKS[verdict.tone] +
   Number(measures !== null && isStuck(measures)) +
   Number(Boolean(measures?.trend)) / 2;
 
 /** Returns 1 if a row's verdict got worse, −1 if it got better, and otherwise 0, also if either isn't known. */
-function compareVerdicts(old: Row, row: Row): number {
+function compareVerdicts(old: FaultRow, row: FaultRow): number {
   if ([old, row].some(({ verdict, measures }) => verdict.tone === 'unknown' || !measures)) return 0;
   return Math.sign(getRank(row) - getRank(old));
 }
 
 /** Lists the parts that have become overloaded, or no longer are. That is all that rows without a run can show. */
-function compareLoads(system: System, old: Row, row: Row, direction: 1 | -1): string[] {
+function compareLoads(system: System, old: FaultRow, row: FaultRow, direction: 1 | -1): string[] {
   if (!isSameFault(old.fault, row.fault)) return [];
   return row.loads.flatMap((load) => {
     const oldLoad = old.loads.find(({ part }) => part === load.part);
@@ -148,7 +148,7 @@ function compareLoads(system: System, old: Row, row: Row, direction: 1 | -1): st
 }
 
 /** @param direction 1 for what got worse, and −1 for what got better. */
-function listDetails(before: Table, old: Row, after: Table, row: Row, direction: 1 | -1): string[] {
+function listDetails(before: Table, old: FaultRow, after: Table, row: FaultRow, direction: 1 | -1): string[] {
   const system = isolateNames(after.system);
   if (!old.measures || !row.measures) return compareLoads(system, old, row, direction);
   const details = new Map<string, string>();

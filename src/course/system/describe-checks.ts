@@ -11,7 +11,7 @@ import { SHOCK } from './protocol/timing';
 import { isEnough, listTested, MIN_ATTEMPTS, MIN_REQUESTS, type Tally } from './run/tally';
 import { FAILING_SHARE } from './symptoms';
 import { getPart, getTotalPerSecond, isSimulated, MAX_SIMULATED_PER_SECOND, type System } from './system';
-import type { Row } from './table';
+import type { FaultRow } from './table';
 
 /** Once queues build up, a run's own numbers differ from these. */
 export const LOADS_TITLE = 'Loads by arithmetic, before any queue builds up';
@@ -55,7 +55,7 @@ export const describeUnsimulated = (system: System): string =>
     ? 'This run has too many calls to simulate, so it has only the loads. To simulate it, lower the request rates, the retries or the number of calls.'
     : `The parts get ${formatRate(getTotalPerSecond(system))} requests per second in total, and up to ${formatNumber(MAX_SIMULATED_PER_SECOND)} are simulated. The loads can show that a part is overloaded, but not that requests are served.`;
 
-function describeShortage(system: System, { fault }: Row, { requests, attempts }: Tally): string {
+function describeShortage(system: System, { fault }: FaultRow, { requests, attempts }: Tally): string {
   const kind = requests.findIndex((count) => count < MIN_REQUESTS);
   if (kind >= 0)
     return `Only ${formatNumber(requests[kind] ?? 0)} ${system.kinds[kind]?.name} requests ran, and green needs ${MIN_REQUESTS}.`;
@@ -76,7 +76,7 @@ const CAUSES: Readonly<Record<Cause['type'], (name: string) => string>> = {
 };
 
 /** Gives the count behind a row that has no failures, or too few for its shares to show. */
-export function describeTally(system: System, row: Row): string | null {
+export function describeTally(system: System, row: FaultRow): string | null {
   const { tally, measures, runs, verdict } = row;
   if (!tally || !measures || verdict.tone === 'harm') return null;
   const { endedCount, failedCount } = tally;
@@ -93,7 +93,10 @@ export function describeTally(system: System, row: Row): string | null {
 }
 
 /** Says what harm a row's runs have missed by luck. */
-export function describeRareHarm(system: System, { fault, measures, tally, verdict }: Row): string | null {
+export function describeRareHarm(
+  system: System,
+  { fault, measures, tally, verdict }: FaultRow,
+): string | null {
   const harm =
     verdict.tone === 'warning' && tally?.failedCount === 0 ? estimateRareHarm(system, fault) : null;
   if (!harm || harm.share >= FAILING_SHARE || measures?.damage.some(({ type }) => type === harm.type))
@@ -111,7 +114,7 @@ function describeShockRule({ parts }: System): string {
 }
 
 /** Says how the system came back from its shock. */
-export function describeShock(system: System, { shock }: Row): string | null {
+export function describeShock(system: System, { shock }: FaultRow): string | null {
   if (!shock) return null;
   const test = `In a further run, ${describeShockRule(system)}.`;
   const time = formatSeconds(shock.seconds);
@@ -128,7 +131,7 @@ export function describeShock(system: System, { shock }: Row): string | null {
 }
 
 /** Names the slowdowns among which a row is the worst. */
-export function describeSlowdowns({ runs }: Row): string | null {
+export function describeSlowdowns({ runs }: FaultRow): string | null {
   const factors = new Set(
     runs.flatMap(({ fault }) => (fault?.type === 'slow' ? `${formatNumber(fault.factor)}×` : [])),
   );

@@ -9,7 +9,7 @@ import type { Measures } from './run/measure';
 import type { Shares } from './run/shares';
 import { isWorking } from './symptoms';
 import { getCall, getPart, type System } from './system';
-import type { Row } from './table';
+import type { FaultRow } from './table';
 
 export interface Goal {
   /** Shown with the first question, so it gives nothing away. */
@@ -86,14 +86,14 @@ export function restrictToExample(id: ExampleId, edited: System): System {
 
 export interface GoalResult {
   /** The rows that the goal is about. The first is the one without a fault. */
-  readonly cases: readonly Row[];
-  readonly missed: readonly Row[];
+  readonly cases: readonly FaultRow[];
+  readonly missed: readonly FaultRow[];
   readonly conclusion: string;
   /** The call that fails most even with no fault, if that misses the goal. */
   readonly failingCall: { readonly id: string; readonly text: string } | null;
 }
 
-function findFailingCall(system: System, { reasons, loads }: Row): GoalResult['failingCall'] {
+function findFailingCall(system: System, { reasons, loads }: FaultRow): GoalResult['failingCall'] {
   const waits = reasons
     .filter(({ phase }) => phase === 'settled')
     .flatMap(({ facts }) =>
@@ -109,7 +109,7 @@ function findFailingCall(system: System, { reasons, loads }: Row): GoalResult['f
 }
 
 /** Judges an example's goal by its whole table. */
-export function judgeGoal(id: ExampleId, rows: readonly Row[]): GoalResult {
+export function judgeGoal(id: ExampleId, rows: readonly FaultRow[]): GoalResult {
   const goal = GOALS[id];
   const cases = rows.filter(({ fault }) => fault === null || goal.isCase(fault));
   const missed = cases.filter(({ fault, measures }) => {

@@ -9,7 +9,7 @@ import type { Fault } from './fault';
 import { createReport } from './report';
 import { getDamageShare } from './run/damage';
 import { createCall, createPart, getTotalPerSecond, MAX_SIMULATED_PER_SECOND, type System } from './system';
-import { computeHealthy, computeTable, computeTableRow, type Row } from './table';
+import { computeHealthy, computeTable, computeTableRow, type FaultRow } from './table';
 import { judge } from './verdict';
 
 const app = createPart('app', 'App', { type: 'loop', workMs: 1 });
@@ -19,7 +19,7 @@ const queue = createPart('queue', 'Queue', { type: 'queue' });
 
 const computeListed = (system: System, fault: Fault) =>
   computeTableRow(system, fault, computeHealthy(system).baseline);
-const readReport = (system: System, row: Row) => JSON.stringify(createReport(system, row));
+const readReport = (system: System, row: FaultRow) => JSON.stringify(createReport(system, row));
 
 describe('loads', () => {
   it('show an event loop over its capacity with no fault', () => {

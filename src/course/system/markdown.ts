@@ -7,7 +7,7 @@ import { LOADS_TITLE } from './describe-checks';
 import { isolateName, isolateNames } from './isolate-names';
 import { createReport, describeShares } from './report';
 import { type Call, getPart, hasWorkers, isCalled, type Part, type System } from './system';
-import type { Row } from './table';
+import type { FaultRow } from './table';
 
 export const PART_TYPE_NAMES = {
   threads: 'service with threads',
@@ -65,13 +65,13 @@ export function describeCall(plainSystem: System, call: Call): string {
 }
 
 /** Lists the rows worst first, after the one without a fault. */
-export const sortRows = (rows: readonly Row[]): Row[] =>
+export const sortRows = (rows: readonly FaultRow[]): FaultRow[] =>
   rows.toSorted(
     (a, b) => Number(b.fault === null) - Number(a.fault === null) || b.verdict.severity - a.verdict.severity,
   );
 
 /** Puts the whole table into plain words, with one list of cells for each row. */
-export function createTableText(system: System, rows: readonly Row[]) {
+export function createTableText(system: System, rows: readonly FaultRow[]) {
   const { kinds } = system;
   const header = [
     'Fault',
@@ -95,7 +95,7 @@ export function createTableText(system: System, rows: readonly Row[]) {
   return { header, lines };
 }
 
-export function formatMarkdown(plainSystem: System, rows: readonly Row[]): string {
+export function formatMarkdown(plainSystem: System, rows: readonly FaultRow[]): string {
   const system = isolateNames(plainSystem);
   const { name, kinds, users, parts, calls } = system;
   const formatLine = (cells: readonly string[]) => `| ${cells.map(escapeMarkup).join(' | ')} |`;

@@ -2,10 +2,10 @@ import { sum } from 'd3-array';
 import { expect, it } from 'vitest';
 import { runCase } from './cases.fixture';
 import { STARTER } from './examples';
-import { createReplay, type Replay } from './replay';
+import { createReplay, type FaultReplay } from './replay';
 
 const row = runCase(STARTER, { type: 'hangs', part: 'p2' });
-const replay = createReplay(STARTER, row) as Replay;
+const replay = createReplay(STARTER, row) as FaultReplay;
 
 it('plays the run from which the row has its numbers', () => {
   const period = row.reasons.find(({ phase }) => phase === 'settled')?.period ?? { fromUs: 0, toUs: 0 };

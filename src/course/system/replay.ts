@@ -8,7 +8,7 @@ import { Recorder } from './run/recorder';
 import { createPeriod, getStatus, isAnswered, type RequestStatus, type Span } from './run/spans';
 import { getKnownUs } from './run/watch-recovery';
 import { type System, USERS } from './system';
-import type { Row } from './table';
+import type { FaultRow } from './table';
 
 /** Means over one second. */
 interface PartFrame {
@@ -26,7 +26,7 @@ export interface Traffic {
   readonly failures: number;
 }
 
-export interface Replay {
+export interface FaultReplay {
   /** Each list has one entry for each of these seconds. */
   readonly seconds: number;
   /** When the fault begins and ends. Null without one. */
@@ -43,7 +43,7 @@ export interface Replay {
 export const getEntryId = (part: string): string => `${USERS} ${part}`;
 
 /** Simulates a row's run again, and sums it up by the second. Null if the row wasn't simulated. */
-export function createReplay(system: System, { fault, seed, measures }: Row): Replay | null {
+export function createReplay(system: System, { fault, seed, measures }: FaultRow): FaultReplay | null {
   if (!measures) return null;
   const repairS = FAULT_START_S + measures.faultS;
   const run = new Recorder(system, fault, seed).advance(repairS).repair().advance(measures.runS);

@@ -24,7 +24,7 @@ import type { Shares } from './run/shares';
 import { getSeconds } from './run/spans';
 import { getSecondsUntilFull, isPermanent, isStuck, isWorking } from './symptoms';
 import { findReachable, getPart, listFallbacks, type System } from './system';
-import type { Row } from './table';
+import type { FaultRow } from './table';
 
 /** Says what became of one kind of request, as in "80 % failed, 20 % slow". */
 export function describeShares({ count, served, slow, failed, incomplete }: Shares): string {
@@ -101,7 +101,7 @@ function describeDamage(system: System, { type, kind, count, total, parts, later
   }
 }
 
-function describeBacklog(system: System, row: Row, backlog: Backlog): string {
+function describeBacklog(system: System, row: FaultRow, backlog: Backlog): string {
   const { length, peak, drainS, isEstimate } = backlog;
   const fullS = getSecondsUntilFull(system, backlog);
   const { name } = getPart(system, backlog.part);
@@ -135,7 +135,7 @@ function describeTrend(system: System, { type, part }: Trend, faultS: number): s
 }
 
 /** Lists the settings and assumptions that decide this row, so that no protection is hidden. */
-function listAssumptions(system: System, { fault, reasons, measures }: Row): string[] {
+function listAssumptions(system: System, { fault, reasons, measures }: FaultRow): string[] {
   const facts = reasons.flatMap((reason) => reason.facts);
   const notes: string[] = [];
   const lostParts = (measures?.damage ?? []).flatMap(({ type, parts }) =>
@@ -185,7 +185,7 @@ function listAssumptions(system: System, { fault, reasons, measures }: Row): str
   return [...new Set(notes)];
 }
 
-function describeOtherRuns({ runs, fault, seed }: Row): string | null {
+function describeOtherRuns({ runs, fault, seed }: FaultRow): string | null {
   const own = runs.flatMap((run) => ('verdict' in run && isSameFault(run.fault, fault) ? run : []));
   const worst = own.find((run) => run.seed === seed);
   const worstSymptoms = JSON.stringify(worst?.verdict.symptoms);
@@ -214,7 +214,7 @@ export interface Report {
   readonly assumptions: readonly string[];
 }
 
-function getLead({ phase, period }: Reason, row: Row): string | null {
+function getLead({ phase, period }: Reason, row: FaultRow): string | null {
   switch (phase) {
     case 'onset':
       return `For requests in the first ${formatSeconds(getSeconds(period))}`;
@@ -229,7 +229,7 @@ function getLead({ phase, period }: Reason, row: Row): string | null {
 
 const isText = (text: string | null | false) => typeof text === 'string';
 
-export function createReport(plainSystem: System, row: Row): Report {
+export function createReport(plainSystem: System, row: FaultRow): Report {
   const system = isolateNames(plainSystem);
   const { fault, measures, tally, shock } = row;
   const title = describeFault(system, fault);

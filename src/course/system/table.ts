@@ -18,7 +18,7 @@ import { isSimulated, type System } from './system';
 import { BASE_SEVERITY, judge, type RunVerdict, type Verdict } from './verdict';
 
 /** What one fault does. If it was run with several seeds, `seed`, `measures` and `reasons` are from the worst run. */
-export interface Row {
+export interface FaultRow {
   readonly fault: Fault | null;
   readonly seed: number;
   readonly verdict: Verdict;
@@ -47,7 +47,7 @@ const LARGE_RUN_COUNT = 20_000;
 const BUSY_SHARE = 0.85;
 
 /** Whether an overload that can feed itself could have ended, or lasted, by luck. */
-function isRecoveryUncertain(system: System, { measures, reasons }: Row): boolean {
+function isRecoveryUncertain(system: System, { measures, reasons }: FaultRow): boolean {
   const recovery = measures?.recovery;
   const canAmplify =
     system.users.retries > 0 ||
@@ -63,7 +63,7 @@ function isRecoveryUncertain(system: System, { measures, reasons }: Row): boolea
 function isNearThreshold(
   { shares, saturatedPart }: Measures,
   { tone }: Verdict,
-  loads: Row['loads'],
+  loads: FaultRow['loads'],
 ): boolean {
   const isNear = (share: number, count: number, threshold: number) =>
     // Requests in a queue fail together, so this allows three standard errors of independent ones.
@@ -85,7 +85,7 @@ function isNearThreshold(
 /** Serves all runs of this module. They are made one after another, and a row keeps nothing of them but numbers. */
 const pool = new SpanPool();
 
-function createUnsimulatedRow(system: System, fault: Fault | null): Row {
+function createUnsimulatedRow(system: System, fault: Fault | null): FaultRow {
   const loads = computeLoads(system, fault);
   const verdict = judgeUnsimulated(system, loads);
   return { fault, seed: 1, verdict, loads, measures: null, tally: null, shock: null, reasons: [], runs: [] };
@@ -103,7 +103,7 @@ function simulateSeed(
   system: System,
   seed: number,
   baseline: Baseline | null,
-  worst: Row,
+  worst: FaultRow,
   onRun: RunListener | undefined,
 ) {
   const faultRun = runFault(system, worst.fault, seed, baseline, { pool });
@@ -130,7 +130,7 @@ function* simulateSeeds(
   fault: Fault | null,
   baseline: Baseline | null,
   onRun?: RunListener,
-): Generator<Row> {
+): Generator<FaultRow> {
   let worst = createUnsimulatedRow(system, fault);
   if (fault ? !baseline : !isSimulated(system)) return yield worst;
   const { loads } = worst;
@@ -158,10 +158,10 @@ function* simulateSeeds(
   }
 }
 
-const getFinalRow = (rows: Iterable<Row>) => [...rows].at(-1) as Row;
+const getFinalRow = (rows: Iterable<FaultRow>) => [...rows].at(-1) as FaultRow;
 
 /** Whether a row shows so little harm that a reader could take the system to be safe. */
-const looksFine = ({ verdict, measures, loads }: Row): boolean =>
+const looksFine = ({ verdict, measures, loads }: FaultRow): boolean =>
   verdict.tone !== 'harm' &&
   measures?.trend === null &&
   measures.backlogs.length === 0 &&
@@ -169,7 +169,7 @@ const looksFine = ({ verdict, measures, loads }: Row): boolean =>
   !loads.some(isOverloaded);
 
 /** Gives a row that looks fine its shock. */
-function testStability(system: System, row: Row): Row {
+function testStability(system: System, row: FaultRow): FaultRow {
   const { fault, seed, measures } = row;
   if (!measures || !looksFine(row)) return row;
   const { run, recovery } = runShock(system, fault, seed, measures, pool);
@@ -184,7 +184,10 @@ function testStability(system: System, row: Row): Row {
 }
 
 /** Computes the row without a fault, and the baseline that the other rows need. That is null if it can't be simulated. */
-export function computeHealthy(system: System): { readonly row: Row; readonly baseline: Baseline | null } {
+export function computeHealthy(system: System): {
+  readonly row: FaultRow;
+  readonly baseline: Baseline | null;
+} {
   const baselines: Baseline[] = [];
   const row = getFinalRow(
     simulateSeeds(system, null, null, (run, measures) => baselines.push(createBaseline(run, measures))),
@@ -199,27 +202,28 @@ export function computeHealthy(system: System): { readonly row: Row; readonly ba
 }
 
 /** Computes the row of exactly this fault. */
-export const computeRow = (system: System, fault: Fault, baseline: Baseline | null): Row =>
+export const computeRow = (system: System, fault: Fault, baseline: Baseline | null): FaultRow =>
   testStability(system, getFinalRow(simulateSeeds(system, fault, baseline)));
 
 /** Severities that differ by less count as equally bad. */
 export const SEVERITY_MARGIN = 0.15;
 
 /** Whether nearly all requests of every kind fail, so that a greater slowdown has nothing left to harm. */
-const isTotalOutage = ({ measures }: Row) => measures?.shares.every(({ failed }) => failed > 0.9) ?? false;
+const isTotalOutage = ({ measures }: FaultRow) =>
+  measures?.shares.every(({ failed }) => failed > 0.9) ?? false;
 
 /** Returns the first of the rows that are as bad as any. */
-function findWorstRow(rows: readonly Row[]): Row {
+function findWorstRow(rows: readonly FaultRow[]): FaultRow {
   const severity = max(rows, ({ verdict }) => verdict.severity) as number;
-  return rows.find(({ verdict }) => verdict.severity > severity - SEVERITY_MARGIN) as Row;
+  return rows.find(({ verdict }) => verdict.severity > severity - SEVERITY_MARGIN) as FaultRow;
 }
 
 /** Computes the row of a part's worst slowdown. Of several that are as bad, that is the mildest. */
-function computeWorstSlowdown(system: System, part: string, baseline: Baseline | null): Row {
-  const candidates: { readonly first: Row; readonly later: Iterable<Row> }[] = [];
+function computeWorstSlowdown(system: System, part: string, baseline: Baseline | null): FaultRow {
+  const candidates: { readonly first: FaultRow; readonly later: Iterable<FaultRow> }[] = [];
   for (const factor of listSlowdowns(system, part)) {
     const later = simulateSeeds(system, { type: 'slow', part, factor }, baseline);
-    const first = later.next().value as Row;
+    const first = later.next().value as FaultRow;
     candidates.push({ first, later });
     if (isTotalOutage(first)) break;
   }
@@ -234,13 +238,13 @@ function computeWorstSlowdown(system: System, part: string, baseline: Baseline |
 }
 
 /** Computes the table's row for one of `listFaults`. */
-export const computeTableRow = (system: System, fault: Fault, baseline: Baseline | null): Row =>
+export const computeTableRow = (system: System, fault: Fault, baseline: Baseline | null): FaultRow =>
   fault.type === 'slow'
     ? computeWorstSlowdown(system, fault.part, baseline)
     : computeRow(system, fault, baseline);
 
 /** Yields the row without a fault, and then one for each of `listFaults`. */
-export function* computeTable(system: System): Generator<Row> {
+export function* computeTable(system: System): Generator<FaultRow> {
   const { row, baseline } = computeHealthy(system);
   yield row;
   for (const fault of listFaults(system)) yield computeTableRow(system, fault, baseline);

@@ -5,7 +5,7 @@ import { createSystem, runCase } from './cases.fixture';
 import { getDamageShare } from './run/damage';
 import type { Measures } from './run/measure';
 import { createCall, createPart, type System } from './system';
-import type { Row } from './table';
+import type { FaultRow } from './table';
 import { judge } from './verdict';
 
 const app = createPart('app', 'App', { type: 'loop', workMs: 1 });
@@ -14,7 +14,7 @@ const queue = createPart('queue', 'Queue', { type: 'queue' });
 const worker = createPart('worker', 'Worker');
 const queueCalls = [createCall('app', 'queue'), createCall('queue', 'worker')];
 
-const listFacts = ({ reasons }: Row) => reasons.flatMap(({ facts }) => facts);
+const listFacts = ({ reasons }: FaultRow) => reasons.flatMap(({ facts }) => facts);
 
 it('doesn’t hide a rare kind that always fails behind a frequent one', () => {
   const system: System = {

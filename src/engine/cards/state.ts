@@ -6,12 +6,12 @@ import type { Answer, CardOf, Constant, Operand } from './schema';
 
 /** Null stands for a missing row. */
 export type Value = Constant | null;
-export type Row = { readonly value: Constant; readonly expires: boolean } | null;
+export type StoredRow = { readonly value: Constant; readonly expires: boolean } | null;
 
 interface Lock {
   readonly slot: number;
   /** The row as the transaction has changed it. Left out if it has only locked the row. */
-  readonly pending?: Row;
+  readonly pending?: StoredRow;
 }
 
 /** What starts a flow: a request, a message or a timer's tick. */
@@ -68,7 +68,7 @@ interface Effect {
 
 export interface State {
   /** The committed rows, by slot. */
-  readonly rows: readonly Row[];
+  readonly rows: readonly StoredRow[];
   /** The slots that have lost an expiring row, sorted. Without them, a row that was never saved would look expired. */
   readonly expiredSlots: readonly number[];
   /** One entry for each time that a call took effect, up to `maxCopies`. Sorted by name and user. */

@@ -10,8 +10,8 @@ import {
   evaluate,
   getAmount,
   getStep,
-  type Row,
   type State,
+  type StoredRow,
   toNumber,
   type Value,
 } from './state';
@@ -24,10 +24,14 @@ interface StatementPlan {
   readonly isRefused: boolean;
   readonly needsLock: boolean;
   /** Undefined if it changes nothing. */
-  readonly written: Row | undefined;
+  readonly written: StoredRow | undefined;
 }
 
-function getWrittenRow(card: Exclude<StoreCard, { read: string }>, execution: Execution, row: Row): Row {
+function getWrittenRow(
+  card: Exclude<StoreCard, { read: string }>,
+  execution: Execution,
+  row: StoredRow,
+): StoredRow {
   if ('delete' in card) return null;
   if ('change' in card)
     return {
@@ -44,7 +48,12 @@ function getCondition({ card, item }: Statement, { reads }: Execution) {
   return only === 'unchanged' && (reads.get(item.name) ?? null) === null ? 'absent' : only;
 }
 
-function meetsCondition(statement: Statement, execution: Execution, found: Value, written: Row): boolean {
+function meetsCondition(
+  statement: Statement,
+  execution: Execution,
+  found: Value,
+  written: StoredRow,
+): boolean {
   switch (getCondition(statement, execution)) {
     case undefined:
       return true;

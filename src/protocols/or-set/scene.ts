@@ -10,9 +10,9 @@ import {
   drawList,
   formatClock,
   LIST_SCENE_SIZE,
+  type ListItem,
   MAX_MESSAGE_LENGTH,
   placePhones,
-  type Row,
 } from '../register/scenes/phones';
 import { findPreviousWrite } from '../register/stored-cells';
 import { findAnomalies, getPayloads } from './lists';
@@ -65,26 +65,28 @@ function drawPhone(run: SceneRun, phone: NodeView): Mark[] {
   const hasTags = params.merge === 'observed-remove set';
   const markChanges = (item: string, f: 'add' | 'remove') =>
     mark(getChanges(history, [item], f), 'waiting' as const);
-  const items = (hasTags ? payload.tags : getItems(payload).map((item) => `${item} `)).map((tag): Row => {
-    const text = getItem(tag);
-    if (returned.includes(text))
-      return {
-        text,
-        note: resurrected.includes(text) ? 'is back' : 'was back',
-        isUndone: resurrected.includes(text),
-        tone: markChanges(text, 'remove'),
-      };
-    const tagNote = hasTags ? `tag ${getTagName(tag)}` : undefined;
-    return unshared.includes(text)
-      ? {
+  const items = (hasTags ? payload.tags : getItems(payload).map((item) => `${item} `)).map(
+    (tag): ListItem => {
+      const text = getItem(tag);
+      if (returned.includes(text))
+        return {
           text,
-          note: tagNote ?? 'only here',
-          tone: mark(getChanges(history, [text]), hasTags ? undefined : 'waiting'),
-        }
-      : { text, note: tagNote };
-  });
+          note: resurrected.includes(text) ? 'is back' : 'was back',
+          isUndone: resurrected.includes(text),
+          tone: markChanges(text, 'remove'),
+        };
+      const tagNote = hasTags ? `tag ${getTagName(tag)}` : undefined;
+      return unshared.includes(text)
+        ? {
+            text,
+            note: tagNote ?? 'only here',
+            tone: mark(getChanges(history, [text]), hasTags ? undefined : 'waiting'),
+          }
+        : { text, note: tagNote };
+    },
+  );
   const tombstones = (usesTombstones(params.merge) ? payload.removed : []).map(
-    (tag): Row => ({
+    (tag): ListItem => ({
       text: `−${getItem(tag)}`,
       glyph: 'tombstone',
       note: hasTags ? `tag ${getTagName(tag)}` : 'deleted',
@@ -95,7 +97,7 @@ function drawPhone(run: SceneRun, phone: NodeView): Mark[] {
     ...lost
       .filter((item) => isOwn(item, 'add'))
       .map(
-        (text): Row => ({
+        (text): ListItem => ({
           text,
           note: 'lost',
           tone: markChanges(text, 'add'),
@@ -106,7 +108,9 @@ function drawPhone(run: SceneRun, phone: NodeView): Mark[] {
     // A later deletion doesn't undo that the item was back.
     ...returned
       .filter((item) => !getItems(payload).includes(item))
-      .map((text): Row => ({ text, note: 'was back', tone: markChanges(text, 'remove'), isMissing: true })),
+      .map(
+        (text): ListItem => ({ text, note: 'was back', tone: markChanges(text, 'remove'), isMissing: true }),
+      ),
   ];
   const hasTime =
     payload.last.replica && params.merge === 'last writer wins' && params.versions === 'wall clock';

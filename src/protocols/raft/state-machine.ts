@@ -4,7 +4,7 @@
  */
 
 import { canonicalJson, type Json } from '#/engine/sim';
-import type { LogEntry, Session, StateMachine } from './types';
+import type { ClientSession, LogEntry, StateMachine } from './types';
 
 export const createStateMachine = (value: Json): StateMachine => ({ value, sessions: {} });
 
@@ -31,7 +31,7 @@ export function parseCallId(call: string): CallId {
 }
 
 /** Returns the client's session if this call, or a later one, has already been executed. */
-export function findSession(machine: StateMachine, { client, serial }: CallId): Session | null {
+export function findSession(machine: StateMachine, { client, serial }: CallId): ClientSession | null {
   const session = machine.sessions[client];
   return session !== undefined && session.serial >= serial ? session : null;
 }

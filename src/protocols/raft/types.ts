@@ -21,10 +21,10 @@ export type TermAndVote = {
 };
 
 /** A client's last executed call and its result. */
-export type Session = { readonly serial: number; readonly answer: Json };
+export type ClientSession = { readonly serial: number; readonly answer: Json };
 
 /** The replicated register. It is mutated in place, so snapshots hold a copy. */
-export type StateMachine = { value: Json; readonly sessions: Record<string, Session> };
+export type StateMachine = { value: Json; readonly sessions: Record<string, ClientSession> };
 
 export type Snapshot = {
   readonly lastIncludedIndex: number;

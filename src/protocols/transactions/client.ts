@@ -4,7 +4,7 @@ import type { Json, Observation, Outcome } from '#/engine/sim';
 import { countSales, onReportMessage, REPORT_TIMER, type Report, startReport } from './report';
 import {
   COUNTER,
-  type Row,
+  type RowVersion,
   type SqlCommand,
   type Statement,
   sumRows,
@@ -78,11 +78,11 @@ function begin(
 }
 
 /** Chooses the statement that follows the SELECT. */
-function decide(ctx: TransactionContext, attempt: Attempt, rows: readonly Row[]): Statement {
+function decide(ctx: TransactionContext, attempt: Attempt, rows: readonly RowVersion[]): Statement {
   const { job, fix } = attempt.design;
   const id = getId(attempt);
   const key = job === 'sell' ? COUNTER : ctx.self;
-  const own = rows.find((row) => row.key === key) as Row;
+  const own = rows.find((row) => row.key === key) as RowVersion;
   const update = { id, key, ifVersion: fix === 'version' ? own.version : null, ifNotLast: false };
   if (job === 'sell')
     return { kind: 'update', body: { ...update, value: fix === 'atomic' ? 'increment' : own.value + 1 } };

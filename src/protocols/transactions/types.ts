@@ -35,7 +35,7 @@ export type TransactionParams = TransactionSetup & {
 /** The key of the counter's row. Each cook's row has the id of a client as its key, and is 1 while on duty. */
 export const COUNTER = 'sold';
 
-export type Row = { readonly key: string; readonly value: number; readonly version: number };
+export type RowVersion = { readonly key: string; readonly value: number; readonly version: number };
 
 /** A committed write. `call` is the id of the operation, which all its attempts share. */
 export type Commit = {
@@ -66,7 +66,7 @@ export interface TransactionMessages {
   /** Counts the sales, which commit together with the counter, and ends a read-only transaction. */
   count: { id: string };
   counted: { id: string; count: number };
-  rows: { id: string; rows: readonly Row[] };
+  rows: { id: string; rows: readonly RowVersion[] };
   updated: { id: string; count: number };
   committed: { id: string };
   error: { id: string; error: SqlError };
@@ -91,9 +91,10 @@ export type TransactionContext = Context<TransactionMessages, TransactionParams,
 export type TransactionRole<State> = Role<State, TransactionMessages, TransactionParams, TransactionDisk>;
 
 /** Returns a row as these commits leave it. */
-export function readRow(commits: readonly Commit[], key: string): Row {
+export function readRow(commits: readonly Commit[], key: string): RowVersion {
   const writes = commits.filter((commit) => commit.key === key);
   return { key, value: writes.at(-1)?.value ?? (key === COUNTER ? 0 : 1), version: writes.length };
 }
 
-export const sumRows = (rows: readonly Row[]): number => rows.reduce((sum, { value }) => sum + value, 0);
+export const sumRows = (rows: readonly RowVersion[]): number =>
+  rows.reduce((sum, { value }) => sum + value, 0);

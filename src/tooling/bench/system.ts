@@ -15,7 +15,7 @@ import {
   type RequestKind,
   type System,
 } from '#/course/system/system';
-import { computeTable, type Row } from '#/course/system/table';
+import { computeTable, type FaultRow } from '#/course/system/table';
 import { second } from '#/engine/units';
 import { ensureBrowser } from '../scripts/browsers.mjs';
 import { serve } from '../scripts/serve.mjs';
@@ -56,7 +56,7 @@ const dist = fileURLToPath(new URL('../../../dist/', import.meta.url));
 const probes = fileURLToPath(new URL('./lesson-probes.js', import.meta.url));
 
 /** Repeats a table's runs on the simulator, with no history. Returns the number of events. */
-function runBare(system: System, rows: readonly Row[]): number {
+function runBare(system: System, rows: readonly FaultRow[]): number {
   let events = 0;
   for (const run of rows.flatMap(({ runs }) => runs)) {
     const { simulation, repair, shock } = createSimulation(system, run.fault, run.seed, { trace: null });

@@ -30,12 +30,12 @@ function FieldList({ fields }: { fields: readonly Field[] }) {
 }
 
 type DurableValue = NodeView['durable'][string];
-type Row = Readonly<Record<string, unknown>>;
+type TableRecord = Readonly<Record<string, unknown>>;
 
-const isRecord = (value: unknown): value is Row =>
+const isRecord = (value: unknown): value is TableRecord =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-function toRows(value: DurableValue): readonly Row[] {
+function toRows(value: DurableValue): readonly TableRecord[] {
   if (Array.isArray(value))
     return value.map((item, i) => ({ '#': i + 1, ...(isRecord(item) ? item : { value: item }) }));
   return isRecord(value)
@@ -48,7 +48,7 @@ function DurableTable({ name, value }: { name: string; value: DurableValue }) {
   const rows = toRows(value);
   const columns = [...new Set(rows.flatMap((row) => Object.keys(row)))];
   const tableColumns = columns.map(
-    (id): Column<Row> => ({
+    (id): Column<TableRecord> => ({
       id,
       header: id === '#' ? 'no.' : id,
       cell: (row) => summarizeValue(row[id], 60),

@@ -1,23 +1,27 @@
 /** The jobs of “Your system”. */
 
 import type { Fault } from '#/course/system/fault';
-import { createReplay, type Replay } from '#/course/system/replay';
+import { createReplay, type FaultReplay } from '#/course/system/replay';
 import type { System } from '#/course/system/system';
-import { computeHealthy, computeRow, computeTable, type Row } from '#/course/system/table';
+import { computeHealthy, computeRow, computeTable, type FaultRow } from '#/course/system/table';
 import type { JobContext } from './jobs';
 
 /** Reports each row of a system's table as soon as it is known. */
-export function reportRows(system: System, { report }: JobContext<Row>): void {
+export function reportRows(system: System, { report }: JobContext<FaultRow>): void {
   for (const row of computeTable(system)) report(row);
 }
 
 export interface PlayedFault {
-  readonly row: Row;
-  readonly replay: Replay | null;
+  readonly row: FaultRow;
+  readonly replay: FaultReplay | null;
 }
 
 /** Prepares one fault for playback. Computes its row, unless the table already has it. */
-export function playFault(input: { system: System; fault: Fault | null; row: Row | undefined }): PlayedFault {
+export function playFault(input: {
+  system: System;
+  fault: Fault | null;
+  row: FaultRow | undefined;
+}): PlayedFault {
   const { system, fault } = input;
   const compute = () => {
     const healthy = computeHealthy(system);

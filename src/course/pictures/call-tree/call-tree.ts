@@ -50,7 +50,7 @@ export interface Span<Part extends string = string> {
   readonly text?: string;
 }
 
-interface Row<Part extends string> {
+interface CallRow<Part extends string> {
   readonly label: string;
   /** A second line, such as a count. */
   readonly detail?: string;
@@ -67,7 +67,7 @@ interface Row<Part extends string> {
 interface TimelineOptions<V, Part extends string> {
   readonly parts: Readonly<Record<Part, PartStyle>>;
   /** One row for each service gives nested calls. `findCalls` gives the times. */
-  readonly rows: (run: PictureRun, values: V) => readonly Row<NoInfer<Part>>[];
+  readonly rows: (run: PictureRun, values: V) => readonly CallRow<NoInfer<Part>>[];
   /** Default to the first and the last time of all frames, which share one scale. Spans are cut off there. */
   readonly fromUs?: number;
   readonly untilUs?: number;
@@ -132,7 +132,7 @@ const getEndUs = ({ fromUs, parts }: Span): number =>
   Math.max(fromUs, ...parts.map(([, untilUs]) => untilUs));
 
 function drawRow(
-  { label, detail = '', lanes = 1, isThin = false, spans }: Row<string>,
+  { label, detail = '', lanes = 1, isThin = false, spans }: CallRow<string>,
   { getPosition }: Axis,
 ) {
   const clamp = (us: number) => Math.max(0, Math.min(100, getPosition(us)));

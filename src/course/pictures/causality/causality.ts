@@ -5,9 +5,9 @@ import type { Entry, Pattern } from '#/engine/sim';
 import {
   type ClockName,
   questionClocks,
-  type Row,
   runClockScript,
   type ScriptedEvent,
+  type Stamp,
 } from '../../question-clocks';
 import type { Token } from '../cards';
 import type { Tone } from '../computed-picture';
@@ -42,7 +42,7 @@ interface EventFacts {
   readonly label: string;
   readonly stamp: string;
   /** The numbers of a script's timestamp. Empty in a run. */
-  readonly row: Row;
+  readonly row: Stamp;
 }
 
 interface CausalityFacts {
@@ -120,7 +120,7 @@ interface ScriptOptions<V> {
   readonly script: readonly (ScriptedEvent & { readonly id: string; readonly label?: string })[];
   readonly clock: Dynamic<ClockName, [V]>;
   /** Defaults to the numbers, joined by commas. */
-  readonly formatStamp?: (row: Row, values: V) => string;
+  readonly formatStamp?: (row: Stamp, values: V) => string;
 }
 
 type CausalityOptions<C extends Controls> = CommonOptions<C> &

@@ -23,14 +23,18 @@ export type Placement = readonly number[];
 
 export const NEVER = 100;
 
-export interface Replay {
+export interface CopyHistory {
   /** What the copy holds, from left to right. */
   readonly periods: readonly { readonly value: string; readonly from: number; readonly to: number }[];
   /** The operations that take effect, in order. `held` is the copy's value just before. */
   readonly steps: readonly { readonly index: number; readonly held: string; readonly isWrong: boolean }[];
 }
 
-export function replay(operations: readonly PlacedOperation[], initial: string, points: Placement): Replay {
+export function replay(
+  operations: readonly PlacedOperation[],
+  initial: string,
+  points: Placement,
+): CopyHistory {
   const periods = [{ value: initial, from: 0, to: 100 }];
   const steps = operations
     .map((operation, index) => ({ ...operation, index, at: points[index] ?? NEVER }))
@@ -48,7 +52,7 @@ export function replay(operations: readonly PlacedOperation[], initial: string, 
 }
 
 /** Tells the order of the points, or else the first read that it doesn't explain. */
-export function describeReplay(operations: readonly PlacedOperation[], { steps }: Replay): string {
+export function describeReplay(operations: readonly PlacedOperation[], { steps }: CopyHistory): string {
   const wrong = steps.find(({ isWrong }) => isWrong);
   const read = wrong && operations[wrong.index];
   if (read) return `${read.client} read ${read.value}, but at that point one copy would hold ${wrong.held}.`;

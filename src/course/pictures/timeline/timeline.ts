@@ -51,7 +51,7 @@ const LINEAR_AXIS_LENGTH = 0.7 * MIN_AXIS_WIDTH;
 type Anchor = Pattern | number;
 
 /** The node of a lane, or the index of a chart. Defaults to the lane of the event, or the first chart. */
-type Row = string | number;
+type LaneOrChart = string | number;
 
 interface BandOptions {
   readonly text: string;
@@ -60,7 +60,7 @@ interface BandOptions {
   readonly from: Anchor;
   /** Without it, or if it never happens, the band lasts to the end. */
   readonly until?: Anchor;
-  readonly row?: Row;
+  readonly row?: LaneOrChart;
   readonly isSolid?: boolean;
 }
 
@@ -70,7 +70,7 @@ interface MarkOptions {
   readonly tone?: Tone;
   /** A pattern without `nth` marks every match. A later mark replaces an earlier one in the same place. */
   readonly at: Anchor;
-  readonly row?: Row;
+  readonly row?: LaneOrChart;
 }
 
 interface NoteOptions {
@@ -80,7 +80,7 @@ interface NoteOptions {
   /** Defaults to `plain`. */
   readonly tone?: Tone;
   readonly at: Anchor;
-  readonly row?: Row;
+  readonly row?: LaneOrChart;
   /** Overrides the automatic placement. */
   readonly edge?: NotePlacement['edge'];
 }
@@ -297,7 +297,7 @@ function readRun(options: AnyOptions, run: PictureRun, values: Values<Controls>,
     throw new Error(`${messages.length} messages are too many. Select some with from, until or messages.`);
   const findMessage = (moment: Moment) =>
     messages.find(({ start, end }) => start === moment || end === moment);
-  const getRow = (moment: Moment, row: Row | undefined): number => {
+  const getRow = (moment: Moment, row: LaneOrChart | undefined): number => {
     if (!lanes) return Number(row ?? 0);
     const message = row === undefined ? findMessage(moment) : undefined;
     if (message?.end === moment) return message.sender + (message.receiver - message.sender) * message.reach;

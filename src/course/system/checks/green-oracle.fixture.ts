@@ -6,7 +6,7 @@ import { describeFault } from '../fault';
 import { getUtilization } from '../loads';
 import { FAULT_START_S } from '../protocol/timing';
 import { hasWorkers, type Part, type System } from '../system';
-import { computeTable, type Row } from '../table';
+import { computeTable, type FaultRow } from '../table';
 import { createCopingSystem } from './random-system.fixture';
 import { getStartUs, getWorkEndUs, type TracedRun, traceRun } from './trace-reader.fixture';
 
@@ -19,7 +19,7 @@ const MAX_FAULT_S = 900;
 const SIGNIFICANCE = 0.001;
 
 /** Returns the workers that a part's arrivals needed, as a share of those that it has (Little's law). */
-function measureDemand({ messages }: TracedRun, { fault }: Row, part: Part, seconds: number): number {
+function measureDemand({ messages }: TracedRun, { fault }: FaultRow, part: Part, seconds: number): number {
   const arrived = messages.filter(
     (job) => job.part === part.id && job.arrivedUs < Infinity && job.reply !== 'refusal',
   );
@@ -36,7 +36,7 @@ function measureDemand({ messages }: TracedRun, { fault }: Row, part: Part, seco
 }
 
 /** Returns what longer runs show to be false in a green row. */
-export function checkGreenRow(system: System, row: Row): string[] {
+export function checkGreenRow(system: System, row: FaultRow): string[] {
   const wantedS = TIMES_AS_LONG * (row.measures?.faultS ?? 0);
   const endS = FAULT_START_S + Math.min(wantedS, MAX_FAULT_S);
   const seeds = range(101, 101 + SEED_COUNT * Math.ceil(wantedS / MAX_FAULT_S));

@@ -8,7 +8,7 @@ import { describeFact } from '../explain/sentences';
 import { describeFault, isSameFault } from '../fault';
 import { FAULT_START_S, SHOCK } from '../protocol/timing';
 import { type Call, getCall, getPart, listFallbacks, type System } from '../system';
-import { computeHealthy, computeRow, type Row } from '../table';
+import { computeHealthy, computeRow, type FaultRow } from '../table';
 import { createPicker, createRandomSystem, pickFault } from './random-system.fixture';
 import {
   getStartUs,
@@ -22,7 +22,7 @@ import {
 } from './trace-reader.fixture';
 
 type Period = Reason['period'];
-type Measures = NonNullable<Row['measures']>;
+type Measures = NonNullable<FaultRow['measures']>;
 
 const FAULT_START_US = FAULT_START_S * second;
 
@@ -45,7 +45,7 @@ function listDifferences(actual: object, expected: object): string[] {
 }
 
 /** Returns what the fields of a fact must be. `isTrue` stands for what its type claims. */
-function rebuildFact(run: TracedRun, { fault }: Row, { period, phase }: Reason, fact: Fact): object {
+function rebuildFact(run: TracedRun, { fault }: FaultRow, { period, phase }: Reason, fact: Fact): object {
   const { system } = run;
   const lengthUs = period.toUs - period.fromUs;
   const isCounted = (fromUs: number, toUs: number) =>
@@ -337,7 +337,7 @@ function checkDamage({ system, requests }: TracedRun, { damage }: Measures, reco
 /** A green verdict must hold for the whole fault, and a part that is down must not leave messages waiting unseen. */
 function checkGreen(
   { requests, calls }: TracedRun,
-  { label }: Row['verdict'],
+  { label }: FaultRow['verdict'],
   { damage }: Measures,
   counted: Period,
 ): string[] {
@@ -364,7 +364,7 @@ const hasEnded = ({ endedUs }: TracedRequest) => endedUs >= FAULT_START_US && en
 /** The counts must be those of all the row's runs, and enough if it is green. */
 function checkTally(
   system: System,
-  { fault, runs, tally, verdict }: Row,
+  { fault, runs, tally, verdict }: FaultRow,
   worst: { seed: number; run: TracedRun },
 ): string[] {
   const traces = runs.flatMap((run) => {
@@ -388,7 +388,7 @@ function checkTally(
 }
 
 /** After a shock, a system must be as well as before if the row says so. */
-function checkShock({ requests }: TracedRun, { shock, measures }: Row, shockS: number): string[] {
+function checkShock({ requests }: TracedRun, { shock, measures }: FaultRow, shockS: number): string[] {
   if (shock?.type !== 'recovered') return [];
   const later = requests.filter(
     (r) => r.sentUs >= (shockS + SHOCK.seconds + shock.seconds) * second && hasEnded(r),
@@ -414,7 +414,7 @@ function checkRecovery({ requests }: TracedRun, { recovery }: Measures, repairS:
  * Returns all that is false in a row.
  * @param isHealthy Whether the system serves its users when nothing fails.
  */
-export function checkRow(system: System, row: Row, isHealthy: boolean): string[] {
+export function checkRow(system: System, row: FaultRow, isHealthy: boolean): string[] {
   const { fault, seed, measures, verdict, reasons } = row;
   if (!measures) return verdict.tone === 'fine' ? ['it is green without a run'] : [];
   const repairS = FAULT_START_S + measures.faultS;

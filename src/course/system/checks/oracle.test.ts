@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createSystem, runCase } from '../cases.fixture';
 import type { Fact } from '../explain/facts';
 import { createCall, createPart } from '../system';
-import type { Row } from '../table';
+import type { FaultRow } from '../table';
 import { checkGreenRow } from './green-oracle.fixture';
 import { checkRow } from './oracle.fixture';
 
@@ -18,7 +18,7 @@ describe('the oracle', () => {
   );
   const row = runCase(system, { type: 'hangs', part: 'mail' });
   const { measures } = row;
-  const changeFacts = (change: (fact: Fact) => Fact | []): Partial<Row> => ({
+  const changeFacts = (change: (fact: Fact) => Fact | []): Partial<FaultRow> => ({
     reasons: row.reasons.map((reason) => ({ ...reason, facts: reason.facts.flatMap(change) })),
   });
 
@@ -26,7 +26,7 @@ describe('the oracle', () => {
     expect(checkRow(system, row, true)).toEqual([]);
   });
 
-  it.each<[string, Partial<Row>]>([
+  it.each<[string, Partial<FaultRow>]>([
     ['failed is 0', { measures: { ...measures, shares: measures.shares.map((s) => ({ ...s, failed: 0 })) } }],
     ['its counts are not', { tally: { ...measures.tally, failedCount: 0 } }],
     ['damage is', { measures: { ...measures, damage: [] } }],

@@ -7,7 +7,7 @@ import { changeCall } from '../edit';
 import { measureRun } from '../run/measure';
 import { type FaultRun, runFault } from '../run/run-fault';
 import { getPart, listCallsFrom, type Part, type System } from '../system';
-import { computeHealthy, computeRow, computeTable, type Row } from '../table';
+import { computeHealthy, computeRow, computeTable, type FaultRow } from '../table';
 import { judge } from '../verdict';
 import {
   createPicker,
@@ -62,7 +62,7 @@ it.each(listSeeds(15))(
 );
 
 /** Whether users would clearly prefer the old row. */
-function isClearlyWorse(old: Row, row: Row): boolean {
+function isClearlyWorse(old: FaultRow, row: FaultRow): boolean {
   const hasMoreFailures = row.measures?.shares.some(
     ({ failed }, kind) => failed > (old.measures?.shares[kind]?.failed ?? 1) + 0.1,
   );
@@ -86,7 +86,7 @@ it.each(listSeeds(5))('mentions every row that an edit makes worse: %i', (seed) 
     [one, other],
     [other, one],
   ] as const) {
-    const worse = after.rows.filter((row, index) => isClearlyWorse(before.rows[index] as Row, row));
+    const worse = after.rows.filter((row, index) => isClearlyWorse(before.rows[index] as FaultRow, row));
     const mentioned = compareTables(before, after).worse.map(({ fault }) => fault);
     expect(mentioned).toEqual(expect.arrayContaining(worse.map(({ fault }) => fault)));
   }

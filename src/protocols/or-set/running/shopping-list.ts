@@ -8,7 +8,7 @@ import { constantLatency, link } from '#/engine/scenario/builders';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { formatCount } from '#/engine/text';
 import { ms, second } from '#/engine/units';
-import { drawList, LIST_SCENE_SIZE, placePhones, type Row } from '../../register/scenes/phones';
+import { drawList, LIST_SCENE_SIZE, type ListItem, placePhones } from '../../register/scenes/phones';
 import { CORRECT_PARAMS } from '../mutants';
 import { usesTombstones } from '../payload';
 import crdts from '../scenarios/crdts';
@@ -57,9 +57,9 @@ const listDifferences = ({ K, S }: ListFacts): string[] =>
 const isOverdue = ({ K, S }: ListFacts, item: string): boolean =>
   K.overdue.includes(item) || S.overdue.includes(item);
 
-function listRows(facts: ListFacts, phone: Phone): Row[] {
+function listRows(facts: ListFacts, phone: Phone): ListItem[] {
   const { items, undone } = facts[phone];
-  return ITEMS.flatMap((text): Row[] => {
+  return ITEMS.flatMap((text): ListItem[] => {
     const isThere = items.includes(text);
     if (undone.some(({ item, f }) => item === text && isThere !== (f === 'add')))
       return [

@@ -18,7 +18,7 @@ const RESTAURANTS = [
 
 const findRestaurant = (text: string | null) => RESTAURANTS.find(({ idea }) => idea === text);
 
-interface Row extends Token {
+interface PostToken extends Token {
   /** Stands beside the post. */
   readonly note?: string;
 }
@@ -32,7 +32,7 @@ function drawChat(run: SceneRun, phone: NodeView): Mark[] {
   const read = getLastRead(history.operations, node);
   const plan = getPlan(history.operations, node);
   const texts = hasCopy ? sortForReading(getNodePosts(phone)).map(({ text }) => text) : (read ?? []);
-  const rows = texts.map((text): Row => {
+  const rows = texts.map((text): PostToken => {
     const tone = 'stored';
     const isUnread = read && !read.includes(text) && !calls.some(({ value }) => value === text);
     if (isUnread) return { text, tone, look: 'ghost', note: 'late' };

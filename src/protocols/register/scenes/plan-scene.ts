@@ -12,7 +12,7 @@ import { getCells, getCellWrites } from '../stored-cells';
 import type { RegisterMessages } from '../types';
 import { getCopyChange } from './events';
 import { findLastMerge } from './find-last-merge';
-import { drawOwner, getFood, type Row } from './phones';
+import { drawOwner, getFood, type ListItem } from './phones';
 
 const MAX_DISHES = 3;
 
@@ -49,11 +49,11 @@ function hasReceived(run: SceneRun, { id }: NodeView, plan: string): boolean {
   return last?.type === 'delivered';
 }
 
-function getDishes(run: SceneRun, phone: NodeView, initial: string): readonly Row[] {
+function getDishes(run: SceneRun, phone: NodeView, initial: string): readonly ListItem[] {
   const { history, mark } = run;
   const lostPlans = findLostPlans(history, initial);
   const unshared = findUnshared(getCopies(history, initial).map(({ values }) => values.map(String)));
-  const plans = (getCells(phone)['']?.versions ?? []).map((version): Row => {
+  const plans = (getCells(phone)['']?.versions ?? []).map((version): ListItem => {
     // A merged cell has one vector for all its siblings, so a version's own vector is in its first write.
     const first = getCellWrites(history).find(({ value }) => isEqual(value.versions, [version]));
     return {
@@ -61,7 +61,7 @@ function getDishes(run: SceneRun, phone: NodeView, initial: string): readonly Ro
       note: formatStamp(first?.value ?? { versions: [version] }),
     };
   });
-  const missing = getEdits(history, [...lostPlans, ...unshared]).flatMap((edit): Row[] => {
+  const missing = getEdits(history, [...lostPlans, ...unshared]).flatMap((edit): ListItem[] => {
     const text = String(edit.value);
     const isLost = lostPlans.includes(text);
     const isShown = isLost

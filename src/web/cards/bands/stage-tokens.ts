@@ -4,7 +4,7 @@ import { getActor, type RunEvent } from '#/engine/cards/describe-run';
 import { NO_USER, type Program, type Slot } from '#/engine/cards/program';
 import { listFactItems, listFacts, matchesFacts, type Property } from '#/engine/cards/promises';
 import type { Fact } from '#/engine/cards/schema';
-import { countEffects, type Row, type State } from '#/engine/cards/state';
+import { countEffects, type State, type StoredRow } from '#/engine/cards/state';
 import type { SceneTone, Token } from '#/engine/contracts';
 import {
   dropArticle,
@@ -80,7 +80,7 @@ export function listHarmedThings(moment: Moment): Thing[] {
 
 const toThing = ({ item, user }: Slot): Thing => ({ kind: 'item', name: item.name, user });
 
-export function formatSlotRow(moment: Moment, slot: number, row: Row): string {
+export function formatSlotRow(moment: Moment, slot: number, row: StoredRow): string {
   const { program } = moment;
   const { item, user, key } = program.slots[slot] as Slot;
   const hasManyKeys = item.per === 'key' && program.users[user]?.retries === 'new key';

@@ -15,7 +15,7 @@ import { KEY_STEP_LABELS } from './key-step';
 import { assignLanes, type Cell, describeLane, type Lifetime, listCells } from './stage-lanes';
 import type { StageSource } from './stage-source';
 import { BRIEF_FAILURE_LABELS, FAILURE_LABELS, getOwn } from './stage-words';
-import type { Replay } from './use-replay';
+import type { AttackReplay } from './use-replay';
 
 /** Deeper blocks would leave no room for their cards. */
 const MAX_DEPTH = 5;
@@ -25,7 +25,7 @@ export type Target = `${'users' | 'parts'} ${string}` | number | Execution;
 
 export interface StageProps {
   source: StageSource;
-  replay: Replay;
+  replay: AttackReplay;
   /** Renders a control on the last frame. */
   renderTarget?: ((target: Target) => ReactNode) | undefined;
 }

@@ -6,11 +6,11 @@ import { PlayButton, SkipButton } from '#/web/puzzle/playback/playback';
 import { ChevronLeftIcon, ChevronRightIcon, cx, IconButton, useAnnouncement } from '#/web/ui';
 import styles from './DesignStage.module.css';
 import { KEY_STEP_LABELS, type KeyStep } from './key-step';
-import type { Replay } from './use-replay';
+import type { AttackReplay } from './use-replay';
 
 interface ReplayProps {
   run: RunDescription;
-  replay: Replay;
+  replay: AttackReplay;
 }
 
 const renderKeyStep = ({ kind, text }: KeyStep) => (
@@ -23,7 +23,7 @@ const renderKeyStep = ({ kind, text }: KeyStep) => (
  * Says what happens in the current event, for the frame's sentence.
  * @param isByHand The learner's moves drive the run, so each event is announced.
  */
-export function narrate({ events }: RunDescription, replay: Replay, isByHand = false): ReactNode {
+export function narrate({ events }: RunDescription, replay: AttackReplay, isByHand = false): ReactNode {
   const { position, leg, status, keyStep } = replay;
   if (keyStep?.index === position - 1 && !leg) return renderKeyStep(keyStep);
   const event = events[position - 1];
@@ -72,7 +72,7 @@ export function ReplayStepper({ run: { events }, replay: { position, status, see
 }
 
 /** Begins the toolbar, as in every puzzle. Unavailable without a replay. */
-export const ReplayButtons = ({ replay }: { replay: Replay | null }) => (
+export const ReplayButtons = ({ replay }: { replay: AttackReplay | null }) => (
   <>
     <PlayButton playback={replay && { state: replay.status, toggle: replay.toggle }} />
     <SkipButton playback={{ state: replay?.status ?? 'ended', skip: () => replay?.seek(Infinity) }} />

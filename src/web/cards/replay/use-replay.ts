@@ -14,7 +14,7 @@ interface Cursor {
   readonly status: 'playing' | 'paused' | 'ended';
 }
 
-export interface Replay extends Cursor {
+export interface AttackReplay extends Cursor {
   readonly keyStep: KeyStep | null;
   /** Of the current leg. */
   readonly flightMs: number;
@@ -31,7 +31,7 @@ const pauseAt = (position: number): Cursor => ({ position, leg: undefined, statu
  * Plays a run event by event, and holds for a while on its key step. With reduced motion, it stands at the end.
  * @param source Must keep its identity. Another run starts the replay again.
  */
-export function useReplay(source: StageSource | null, startsAtEnd: boolean, firstEvent = 1): Replay {
+export function useReplay(source: StageSource | null, startsAtEnd: boolean, firstEvent = 1): AttackReplay {
   const isStill = useReducedMotion();
   const speed = useSpeed();
   const keyStep = useMemo(() => source && findKeyStep(source), [source]);

@@ -15,7 +15,7 @@ import { INCIDENT_SLUG } from './practice-answers';
 import { ScoreBar } from './ScoreBar';
 import styles from './SessionResult.module.css';
 import { SESSION_TITLES } from './SessionView';
-import { getSectionPath, type Session, type SessionPlan, type SessionQuestion } from './use-session';
+import { getSectionPath, type ReviewSession, type SessionPlan, type SessionQuestion } from './use-session';
 
 function describeQuestion({ slug, cardId, section }: SessionQuestion) {
   const incident = slug === INCIDENT_SLUG && incidents.find(({ id }) => id === cardId);
@@ -25,7 +25,7 @@ function describeQuestion({ slug, cardId, section }: SessionQuestion) {
 }
 
 /** Lists each step with its result, its lesson, and where to learn what it asks. */
-const listOutcomes = ({ steps, cases = [] }: Session) => [
+const listOutcomes = ({ steps, cases = [] }: ReviewSession) => [
   ...steps.map((step) => ({ ...describeQuestion(step), result: step.result })),
   ...cases.map(({ drill, result }) => ({
     slug: drill.lessons[0],
@@ -41,7 +41,7 @@ type Outcomes = ReturnType<typeof listOutcomes>;
 const scoreOutcomes = (outcomes: Outcomes) => countResults(outcomes.map(({ result }) => result));
 
 /** Asks the misses again, and what a retry has skipped. An exercise gets a new case. */
-function planRetry(session: Session): Required<Omit<SessionPlan, 'breaks'>> {
+function planRetry(session: ReviewSession): Required<Omit<SessionPlan, 'breaks'>> {
   const { mode, steps, cases = [], firstTry } = session;
   const isLeft = ({ result }: Pick<SessionQuestion, 'result'>) => result === 'wrong' || (firstTry && !result);
   return {
@@ -75,7 +75,7 @@ function Advice({ outcomes }: { outcomes: Outcomes }) {
 }
 
 interface SessionResultProps {
-  session: Session;
+  session: ReviewSession;
   progress: Progress;
   onRetry: (plan: SessionPlan) => void;
 }

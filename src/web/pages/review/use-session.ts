@@ -24,10 +24,10 @@ interface SelectedCase {
 export type SessionQuestion = SelectedQuestion & SessionWork;
 export type SessionCase = SelectedCase & SessionWork;
 
-export interface Session {
+export interface ReviewSession {
   readonly mode: 'final-test' | 'test-me' | 'review';
   /** Set in a retry, which saves nothing: the sitting whose misses it asks again. */
-  readonly firstTry?: Session | undefined;
+  readonly firstTry?: ReviewSession | undefined;
   readonly steps: readonly SessionQuestion[];
   /** In a test, these follow the questions. */
   readonly cases?: readonly SessionCase[];
@@ -37,15 +37,15 @@ export interface Session {
   readonly index: number;
 }
 
-const NO_SESSION: Session = { mode: 'review', steps: [], index: 0 };
+const NO_SESSION: ReviewSession = { mode: 'review', steps: [], index: 0 };
 
-export const countSteps = ({ steps, cases = [], breaks = [] }: Session): number =>
+export const countSteps = ({ steps, cases = [], breaks = [] }: ReviewSession): number =>
   steps.length + cases.length + breaks.length;
 
 export const getSectionPath = (slug: string, section: string): string =>
   `/learn/${slug}/#${getHeadingId(section)}`;
 
-export interface SessionPlan extends Pick<Session, 'mode' | 'firstTry' | 'breaks'> {
+export interface SessionPlan extends Pick<ReviewSession, 'mode' | 'firstTry' | 'breaks'> {
   readonly questions: readonly SelectedQuestion[];
   readonly cases?: readonly SelectedCase[];
 }
@@ -71,7 +71,7 @@ export function useSession() {
       });
     },
     restore: setSession,
-    change(next: Session): void {
+    change(next: ReviewSession): void {
       flushSync(() => setSession(next));
       if (next.index < countSteps(next)) return;
       // The results replace the whole page.

@@ -5,7 +5,7 @@ import { useStore } from 'zustand';
 import { EXAMPLES, type ExampleId } from '#/course/system/examples';
 import { formatMarkdown, PART_TYPE_NAMES } from '#/course/system/markdown';
 import { cleanName, encodeSystem, LINK_PREFIX } from '#/course/system/parse-system';
-import type { Replay } from '#/course/system/replay';
+import type { FaultReplay } from '#/course/system/replay';
 import {
   createPart,
   getPart,
@@ -53,7 +53,7 @@ interface ToolbarProps {
   table: TableState;
   selection: Selection | null;
   /** Null while no fault plays. */
-  replay: Replay | null;
+  replay: FaultReplay | null;
   playhead: Playhead;
   /** Keeps its room, so that nothing moves when it appears. */
   isHidden: boolean;

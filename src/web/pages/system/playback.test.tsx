@@ -3,9 +3,9 @@ import { pairs, range } from 'd3-array';
 import { act } from 'react';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { STARTER } from '#/course/system/examples';
-import type { Replay, Traffic } from '#/course/system/replay';
+import type { FaultReplay, Traffic } from '#/course/system/replay';
 import { getPart } from '#/course/system/system';
-import type { Row } from '#/course/system/table';
+import type { FaultRow } from '#/course/system/table';
 import { playFor, stopClock } from '#/web/ui/browser.fixture';
 import { render } from '#/web/ui/render.fixture';
 import { Dots } from './diagram/Dots';
@@ -15,7 +15,10 @@ import { type Playhead, usePlayhead } from './use-playhead';
 const FRAME_MS = 16;
 
 /** In each second, 10 more requests than the second's number are queued at the part `p2`. */
-const createReplay = (seconds: number, traffic: Traffic = { count: 0, retries: 0, failures: 0 }): Replay => ({
+const createReplay = (
+  seconds: number,
+  traffic: Traffic = { count: 0, retries: 0, failures: 0 },
+): FaultReplay => ({
   seconds,
   faultSpan: [5, 66],
   requests: [],
@@ -28,8 +31,8 @@ const createReplay = (seconds: number, traffic: Traffic = { count: 0, retries: 0
 beforeEach(stopClock);
 
 /** Plays a part that hangs. Returns what its meter shows in each frame, until playback stops. */
-function playMeter(replay: Replay, startS = 0) {
-  const played = { row: { fault: { type: 'hangs', part: 'p2' } } as Row, replay };
+function playMeter(replay: FaultReplay, startS = 0) {
+  const played = { row: { fault: { type: 'hangs', part: 'p2' } } as FaultRow, replay };
   let playhead!: Playhead;
   function Player() {
     playhead = usePlayhead(replay);

@@ -2,7 +2,7 @@
 
 import { useEffect, useLayoutEffect, useMemo, useReducer } from 'react';
 import { createStore, type StoreApi } from 'zustand';
-import type { Replay } from '#/course/system/replay';
+import type { FaultReplay } from '#/course/system/replay';
 import { useReducedMotion } from '#/web/ui/use-reduced-motion';
 
 interface PlayheadState {
@@ -18,18 +18,18 @@ const MAX_PLAYING_S = 16;
 const MIN_SPEED = 6;
 
 /** Returns the simulated seconds that pass in one real second. */
-export const getSpeed = ({ seconds }: Replay): number => Math.max(MIN_SPEED, seconds / MAX_PLAYING_S);
-export const getEndS = ({ seconds }: Replay): number => seconds - 0.01;
+export const getSpeed = ({ seconds }: FaultReplay): number => Math.max(MIN_SPEED, seconds / MAX_PLAYING_S);
+export const getEndS = ({ seconds }: FaultReplay): number => seconds - 0.01;
 
 /** Returns the last moment of the fault. Playback stops there, because that is the picture that the reasons describe. */
-export const getHoldS = (replay: Replay): number =>
+export const getHoldS = (replay: FaultReplay): number =>
   Math.min(getEndS(replay), (replay.faultSpan?.[1] ?? Infinity) - 0.01);
 
 /** Numbers that change more often can't be read, and each change of the page can make a frame late. */
 const MAX_UPDATES_PER_S = 2;
 
 /** During playback it moves in steps. They start anew where the fault begins and ends, so that both show at once. */
-function getShownSecond({ timeS, isPlaying }: PlayheadState, replay: Replay | null): number {
+function getShownSecond({ timeS, isPlaying }: PlayheadState, replay: FaultReplay | null): number {
   if (!replay || !isPlaying) return Math.floor(timeS);
   const stepS = Math.ceil(getSpeed(replay) / MAX_UPDATES_PER_S);
   const startS = replay.faultSpan?.findLast((edgeS) => edgeS <= timeS) ?? 0;
@@ -37,7 +37,7 @@ function getShownSecond({ timeS, isPlaying }: PlayheadState, replay: Replay | nu
 }
 
 /** Returns the whole second that the numbers show. */
-export function useShownSecond(playhead: Playhead, replay: Replay | null): number {
+export function useShownSecond(playhead: Playhead, replay: FaultReplay | null): number {
   const [, render] = useReducer((count: number) => count + 1, 0);
   const second = getShownSecond(playhead.getState(), replay);
   // `useStore` would render inside the animation frame, and make it late. This renders between two frames.
@@ -49,7 +49,7 @@ export function useShownSecond(playhead: Playhead, replay: Replay | null): numbe
   return second;
 }
 
-export function usePlayhead(replay: Replay | null): Playhead {
+export function usePlayhead(replay: FaultReplay | null): Playhead {
   const isMotionReduced = useReducedMotion();
   const playhead = useMemo(
     () =>

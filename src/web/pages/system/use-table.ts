@@ -4,7 +4,7 @@ import { startTransition, useEffect, useEffectEvent, useMemo, useState } from 'r
 import type { Table } from '#/course/system/compare';
 import { type Fault, getFaultKey, getRowKey, isSameFault, listFaults } from '#/course/system/fault';
 import type { System } from '#/course/system/system';
-import type { Row } from '#/course/system/table';
+import type { FaultRow } from '#/course/system/table';
 import type { PlayedFault } from '#/web/workers/system-jobs';
 import { createSystemClient } from './create-system-client';
 
@@ -12,9 +12,9 @@ const tableClient = createSystemClient();
 const playClient = createSystemClient();
 
 /** Finished tables, so that Undo and a return to a system need no new runs. The oldest is first. */
-const finishedRows = new Map<string, readonly Row[]>();
+const finishedRows = new Map<string, readonly FaultRow[]>();
 const MAX_FINISHED = 20;
-const NO_ROWS: readonly Row[] = [];
+const NO_ROWS: readonly FaultRow[] = [];
 /** Rows that arrive within this time are shown together, because each change of the page can make a frame late. */
 const ROW_BATCH_MS = 300;
 
@@ -24,7 +24,7 @@ const getTableKey = ({ parts, calls, kinds, users }: System): string =>
 
 export interface TableState {
   /** Those that are known so far. The first is the row without a fault. */
-  readonly rows: readonly Row[];
+  readonly rows: readonly FaultRow[];
   readonly rowCount: number;
   readonly isDone: boolean;
   readonly hasFailed: boolean;
@@ -33,11 +33,11 @@ export interface TableState {
 }
 
 /** Finds the row of exactly this fault. */
-export const findRow = (rows: readonly Row[], fault: Fault | null): Row | undefined =>
+export const findRow = (rows: readonly FaultRow[], fault: Fault | null): FaultRow | undefined =>
   rows.find((row) => isSameFault(row.fault, fault));
 
 /** Finds the row that stands for a fault, which for a slowdown is the part's worst. */
-export const findTableRow = (rows: readonly Row[], fault: Fault | null): Row | undefined =>
+export const findTableRow = (rows: readonly FaultRow[], fault: Fault | null): FaultRow | undefined =>
   rows.find((row) => getRowKey(row.fault) === getRowKey(fault));
 
 /** Computes a system's rows, unless they are known or `isWanted` is false. */
@@ -49,14 +49,14 @@ function useRows(system: System, isWanted: boolean) {
   useEffect(() => {
     if (!isWanted || finishedRows.has(key)) return;
     const controller = new AbortController();
-    let rows: readonly Row[] = [];
+    let rows: readonly FaultRow[] = [];
     let timer: ReturnType<typeof setTimeout> | undefined;
     function showRows(hasFailed = false): void {
       clearTimeout(timer);
       timer = undefined;
       if (!controller.signal.aborted) startTransition(() => setJob({ key, rows, hasFailed }));
     }
-    function onProgress(row: Row): void {
+    function onProgress(row: FaultRow): void {
       rows = [...rows, row];
       timer ??= setTimeout(() => showRows(), ROW_BATCH_MS);
     }
@@ -99,7 +99,7 @@ export function useTable(system: System): TableState {
 export function usePlayedFault(
   system: System,
   fault: Fault | null | undefined,
-  rows: readonly Row[],
+  rows: readonly FaultRow[],
 ): PlayedFault | null {
   const key = fault === undefined ? null : `${getFaultKey(fault)} ${getTableKey(system)}`;
   const [played, setPlayed] = useState<{ key: string; value: PlayedFault } | null>(null);

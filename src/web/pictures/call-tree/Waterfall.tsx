@@ -8,7 +8,7 @@ import { Reserve } from '../primitives/Reserve';
 import styles from './CallTree.module.css';
 
 type Parts = CallTreePicture['shared']['parts'];
-type Row = WaterfallDrawing['rows'][number];
+type WaterfallRow = WaterfallDrawing['rows'][number];
 
 /** In pixels. Lanes shrink to fit the height, and lose their text below `text`. */
 const HEIGHT = 240;
@@ -142,7 +142,7 @@ export function Waterfall({ drawing, all, parts }: Props) {
   );
 }
 
-function Spans({ row, parts, pitch, top }: { row: Row; parts: Parts; pitch: number; top: number }) {
+function Spans({ row, parts, pitch, top }: { row: WaterfallRow; parts: Parts; pitch: number; top: number }) {
   const height = Math.round(0.74 * pitch);
   const getY = (lane: number) => top + lane * pitch + (pitch - height) / 2;
   return (
@@ -193,7 +193,7 @@ function Spans({ row, parts, pitch, top }: { row: Row; parts: Parts; pitch: numb
 }
 
 /** Puts a span's text after it, in its longest part or before it. Returns null if there is no room. */
-function placeText({ text, parts }: Row['spans'][number], isWaterfall: boolean, axisWidth: number) {
+function placeText({ text, parts }: WaterfallRow['spans'][number], isWaterfall: boolean, axisWidth: number) {
   const [first, last] = [parts[0], parts.at(-1)];
   if (!text || !first || !last) return null;
   const needed = getTextWidth(text, FONT_SIZES.span, axisWidth);

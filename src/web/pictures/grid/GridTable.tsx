@@ -15,14 +15,14 @@ const WORDS: Readonly<Record<Status, string>> = {
   untested: 'Untested',
 };
 
-interface Row {
+interface GridTableRow {
   readonly label: string;
   readonly cells: readonly Status[];
 }
 
 interface Props {
   readonly columns: readonly string[];
-  readonly rows: readonly Row[];
+  readonly rows: readonly GridTableRow[];
   /** The cells are radio buttons, which are numbered row by row. */
   readonly picked: { readonly index: number; readonly select: (index: number) => void };
 }

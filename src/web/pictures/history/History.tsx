@@ -4,11 +4,11 @@ import { type PointerEvent, useRef, useState } from 'react';
 import type { PictureVerdict } from '#/course/pictures/computed-picture';
 import type { HistoryPicture } from '#/course/pictures/history/history';
 import {
+  type CopyHistory,
   describeReplay,
   listStops,
   NEVER,
   type Placement,
-  type Replay,
   replay,
 } from '#/course/pictures/history/placement';
 import { PictureFrame } from '../PictureFrame';
@@ -35,7 +35,7 @@ export function History({ picture }: { readonly picture: HistoryPicture }) {
   const result = points && replay(operations, initial, points);
   const wrong = result ? result.steps.filter(({ isWrong }) => isWrong).map(({ index }) => index) : blamed;
 
-  function getLiveVerdict(live: Replay): PictureVerdict {
+  function getLiveVerdict(live: CopyHistory): PictureVerdict {
     const reason = describeReplay(operations, live);
     return frame.verdict.status === 'ok' && wrong.length > 0
       ? { status: 'degraded', headline: 'Try other points.', reason }

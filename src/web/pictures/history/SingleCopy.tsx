@@ -1,6 +1,6 @@
 /** The parts of a history that show its points taking effect on one copy, which is drawn under the lanes. */
 
-import type { Replay } from '#/course/pictures/history/placement';
+import type { CopyHistory } from '#/course/pictures/history/placement';
 import { toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import styles from './History.module.css';
@@ -29,7 +29,13 @@ export function DropLine({ bar: { lane, from, to, tone }, at, isRead, copyTop }:
   );
 }
 
-export function SingleCopy({ periods, top }: { readonly periods: Replay['periods']; readonly top: number }) {
+export function SingleCopy({
+  periods,
+  top,
+}: {
+  readonly periods: CopyHistory['periods'];
+  readonly top: number;
+}) {
   return periods.map(({ value, from, to }, i) => (
     <foreignObject key={from} x={`${from}%`} y={top} width={`${to - from}%`} height={COPY_HEIGHT}>
       <p className={styles.period} data-written={i > 0} aria-hidden="true">

@@ -9,7 +9,7 @@ import {
   type StampCase,
 } from '#/course/grading/fill-clocks';
 import type { SkillState } from '#/course/grading/skill-grader';
-import type { Row } from '#/course/question-clocks';
+import type { Stamp } from '#/course/question-clocks';
 import { announce, Button, IconButton, UndoIcon } from '#/web/ui';
 import styles from './Skill.module.css';
 
@@ -26,15 +26,15 @@ export function StampKeypad({
   onRespond,
 }: StampKeypadProps) {
   // Any answer clears the draft, also that of Show me. A React key would do that too, but lose the focus.
-  const [entry, setEntry] = useState<{ row: Row; answerCount: number }>();
+  const [entry, setEntry] = useState<{ row: Stamp; answerCount: number }>();
   const draft = entry?.answerCount === answers.length ? entry.row : [];
   const slots = listSlots(stampCase);
   const slot = slots[draft.length];
   const event = listAskedEvents(stampCase)[accepted.length];
   if (!slot || !event) return null;
-  const isStruck = (row: Row) => struck.includes(formatStampResponse(event.id, row));
+  const isStruck = (row: Stamp) => struck.includes(formatStampResponse(event.id, row));
 
-  const enter = (row: Row): void => {
+  const enter = (row: Stamp): void => {
     if (isStruck(row)) announce(`You have already tried ${formatStamp(stampCase, row)}.`);
     else if (row.length === slots.length) onRespond(formatStampResponse(event.id, row));
     else {

@@ -16,7 +16,7 @@ import {
   type System,
   USERS,
 } from '#/course/system/system';
-import type { Row } from '#/course/system/table';
+import type { FaultRow } from '#/course/system/table';
 import { formatDuration, formatNumber, formatOrdinal } from '#/engine/text';
 import { ms } from '#/engine/units';
 import { CutIcon, cx } from '#/web/ui';
@@ -34,7 +34,7 @@ import { PartMeter } from './PartMeter';
 interface DiagramProps {
   system: System;
   /** Null hides the verdicts. */
-  rows: readonly Row[] | null;
+  rows: readonly FaultRow[] | null;
   selection: Selection | null;
   played: PlayedFault | null;
   playhead: Playhead;
@@ -66,7 +66,7 @@ const PartVerdicts = memo(function PartVerdicts({
 }: {
   system: System;
   part: Part;
-  rows: readonly Row[];
+  rows: readonly FaultRow[];
 }) {
   if (!isCalled(system, part.id))
     return <span className={styles.uncalled}>Not called, so it has no verdict</span>;

@@ -1,7 +1,7 @@
 /** The calls under way, as dots on their arrows. One dot stands for many calls. */
 
 import { memo, useLayoutEffect, useMemo, useRef } from 'react';
-import type { Replay, Traffic } from '#/course/system/replay';
+import type { FaultReplay, Traffic } from '#/course/system/replay';
 import { circlePath, path, type Shape } from '#/web/drawing/shapes';
 import { useShapeCanvas } from '#/web/stage/motion/use-shape-canvas';
 import { getSpeed, type Playhead } from '../use-playhead';
@@ -54,7 +54,7 @@ interface DotsProps {
   layout: { readonly arrows: readonly Arrow[]; readonly width: number; readonly height: number };
   /** CSS pixels per unit of the layout. */
   scale: number;
-  replay: Replay;
+  replay: FaultReplay;
   playhead: Playhead;
 }
 

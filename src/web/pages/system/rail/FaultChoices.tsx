@@ -5,7 +5,7 @@ import { useMemo } from 'react';
 import { DEFAULT_SLOWDOWN, type Fault, getRowKey, listPartFaults } from '#/course/system/fault';
 import { listSlowdowns } from '#/course/system/list-slowdowns';
 import { getPart, type System } from '#/course/system/system';
-import type { Row } from '#/course/system/table';
+import type { FaultRow } from '#/course/system/table';
 import { formatNumber } from '#/engine/text';
 import { CompactSlider } from '#/web/puzzle/controls/CompactSlider';
 import type { PlayedFault } from '#/web/workers/system-jobs';
@@ -17,7 +17,7 @@ interface FaultChoicesProps {
   system: System;
   /** Null for the users. */
   part: string | null;
-  rows: readonly Row[];
+  rows: readonly FaultRow[];
   /** The fault that is played. Null is the run without one. */
   fault: Fault | null | undefined;
   played: PlayedFault | null;

@@ -2,10 +2,10 @@
 
 import { memo, useMemo } from 'react';
 import { LOADS_TITLE } from '#/course/system/describe-checks';
-import type { Replay } from '#/course/system/replay';
+import type { FaultReplay } from '#/course/system/replay';
 import { createReport } from '#/course/system/report';
 import type { System } from '#/course/system/system';
-import type { Row } from '#/course/system/table';
+import type { FaultRow } from '#/course/system/table';
 import { attachUnits, cx, useAnnouncement } from '#/web/ui';
 import type { Playhead } from '../use-playhead';
 import styles from './Rail.module.css';
@@ -13,8 +13,8 @@ import { RunTimeline } from './RunTimeline';
 
 interface FaultReportProps {
   system: System;
-  row: Row;
-  replay: Replay | null;
+  row: FaultRow;
+  replay: FaultReplay | null;
   playhead: Playhead;
 }
 

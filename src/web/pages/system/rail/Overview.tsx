@@ -8,7 +8,7 @@ import { describeFault, type Fault, getFailedPart, getFaultKey } from '#/course/
 import { GOALS, type GoalResult } from '#/course/system/goals';
 import { sortRows } from '#/course/system/markdown';
 import { getPart, type System } from '#/course/system/system';
-import { type Row, SEVERITY_MARGIN } from '#/course/system/table';
+import { type FaultRow, SEVERITY_MARGIN } from '#/course/system/table';
 import { formatList } from '#/engine/text';
 import { Link } from '#/web/router';
 import { attachUnits, Button, ButtonRow, Status } from '#/web/ui';
@@ -32,14 +32,14 @@ interface OverviewProps {
 const LISTED_COUNT = 3;
 
 /** Returns each part's worst row, worst first. */
-const listWorstRows = (rows: readonly Row[]): Row[] =>
+const listWorstRows = (rows: readonly FaultRow[]): FaultRow[] =>
   sortRows(
     [...group(rows, ({ fault }) => getFailedPart(fault)).values()].flatMap(
       (own) => greatest(own, (row) => Math.round(row.verdict.severity * 5)) ?? [],
     ),
   );
 
-function judgeGuess(system: System, rows: readonly Row[], guess: string): string {
+function judgeGuess(system: System, rows: readonly FaultRow[], guess: string): string {
   const all = listWorstRows(rows.filter(({ fault }) => getFailedPart(fault) !== null));
   const worstSeverity = all[0]?.verdict.severity ?? 0;
   const worst = all
@@ -109,7 +109,7 @@ export function Overview({ system, example, isStarted, guess, table, goal, onSki
   const listed = isOpenGoal
     ? sortRows(goal.missed.filter(({ fault }) => fault !== null))
     : harmful.slice(0, LISTED_COUNT);
-  const renderRow = ({ fault, verdict }: Row) => (
+  const renderRow = ({ fault, verdict }: FaultRow) => (
     <button key={getFaultKey(fault)} type="button" className={styles.row} onClick={() => onFault(fault)}>
       <span>{attachUnits(describeFault(system, fault))}</span> <VerdictText verdict={verdict} />
     </button>

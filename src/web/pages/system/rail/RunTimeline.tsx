@@ -2,7 +2,7 @@
 
 import { memo } from 'react';
 import { formatSeconds } from '#/course/system/format';
-import type { Replay } from '#/course/system/replay';
+import type { FaultReplay } from '#/course/system/replay';
 import { describeShares } from '#/course/system/report';
 import type { Measures } from '#/course/system/run/measure';
 import type { Shares } from '#/course/system/run/shares';
@@ -15,7 +15,7 @@ import styles from './RunTimeline.module.css';
 
 const STATUSES = ['failed', 'slow', 'served'] as const;
 
-const Strip = memo(function Strip({ counts }: { counts: Replay['requests'][number] }) {
+const Strip = memo(function Strip({ counts }: { counts: FaultReplay['requests'][number] }) {
   const paths = { served: '', slow: '', failed: '' };
   for (const [second, count] of counts.entries()) {
     let top = 0;
@@ -41,7 +41,7 @@ const Strip = memo(function Strip({ counts }: { counts: Replay['requests'][numbe
 });
 
 interface PlayheadProps {
-  replay: Replay;
+  replay: FaultReplay;
   playhead: Playhead;
 }
 
@@ -65,7 +65,7 @@ interface RunTimelineProps {
   system: System;
   measures: Measures;
   /** Null until it is ready. The strips keep their room. */
-  replay: Replay | null;
+  replay: FaultReplay | null;
   playhead: Playhead;
 }
 

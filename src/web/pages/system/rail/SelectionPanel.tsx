@@ -4,7 +4,7 @@ import { type KeyboardEvent, useDeferredValue, useEffect, useId, useRef } from '
 import { describeFault, type Fault } from '#/course/system/fault';
 import { isolateName } from '#/course/system/isolate-names';
 import { getCall, getPart, type System } from '#/course/system/system';
-import type { Row } from '#/course/system/table';
+import type { FaultRow } from '#/course/system/table';
 import { CloseIcon, getPanelProps, IconButton, Tabs } from '#/web/ui';
 import type { PlayedFault } from '#/web/workers/system-jobs';
 import type { Selection } from '../selection';
@@ -25,7 +25,7 @@ interface SelectionPanelProps {
   isExample: boolean;
   selection: Selection;
   tab: PanelTab;
-  rows: readonly Row[];
+  rows: readonly FaultRow[];
   /** The fault that is played. Null is the run without one. */
   fault: Fault | null | undefined;
   played: PlayedFault | null;

@@ -6,7 +6,7 @@ import { EXAMPLES, type ExampleId, STARTER } from '#/course/system/examples';
 import { describeFault, type Fault, getFaultKey } from '#/course/system/fault';
 import type { GoalResult } from '#/course/system/goals';
 import type { System } from '#/course/system/system';
-import type { Row } from '#/course/system/table';
+import type { FaultRow } from '#/course/system/table';
 import { VerdictLabel } from '#/web/puzzle/frame/Headline';
 import { attachUnits, Button, Disclosure, Notice, Status, useAnnouncement } from '#/web/ui';
 import { addSystem } from '../saved-systems';
@@ -89,7 +89,7 @@ export function TableStatus({
   const isMet = goal?.missed.length === 0;
   const failingCall = goal?.failingCall;
   const isCallOpen = selection?.type === 'call' && selection.id === failingCall?.id;
-  const isSimulated = (all: readonly Row[]) => all.some(({ measures }) => measures !== null);
+  const isSimulated = (all: readonly FaultRow[]) => all.some(({ measures }) => measures !== null);
   const isComparable = isSimulated(rows) && isSimulated(previous?.rows ?? []);
   const summary = isChanged
     ? `${changes.better.length} better, ${changes.worse.length} worse`
