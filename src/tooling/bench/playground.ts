@@ -28,7 +28,7 @@ const DEVICES = [
   { name: 'phone', viewport: { width: 390, height: 664 }, goal: 0.8 },
 ];
 /** A busy machine inflates even CPU time, so the pages take turns after this many frames. */
-const BLOCK_FRAMES = 15;
+const BLOCK_FRAMES = 10;
 /** The first block only warms up. */
 const BLOCK_COUNT = 5;
 const MAX_ROUGH_MS = 300;
