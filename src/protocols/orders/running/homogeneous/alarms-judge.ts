@@ -1,12 +1,12 @@
 /** Judges each order: confirmed in time, a true alarm, or a false one. */
 
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
 import { ms, second } from '#/engine/units';
 import { getTimeoutTimerName } from '../../app';
 import type { OrderId } from '../../types';
-import { explainOrder, type Flight, getRoundTripUs, type Order } from './explain-order';
+import { explainOrder, getRoundTripUs, type Order } from './explain-order';
 import { APPS } from './roles';
 
 export const FIXED_TIMEOUT_US = 500 * ms;
@@ -47,7 +47,7 @@ const getOrderKey = (app: string | null, timerName: string) => `${app} ${timerNa
 export function createAlarmsJudge(report: (outcome: Outcome<AlarmTag>) => void): RunningJudge<AlarmFacts> {
   /** Those without an outcome, by their app and timer. */
   const orders = new Map<string, Order>();
-  const underWay = new Map<string, Flight>();
+  const ledger = new Ledger(findOrder);
   const records = new Map<string, AppRecord>(
     APPS.map((app) => [app, { orderCount: 0, meanUs: null, answers: [], hasAlarmed: false }]),
   );
@@ -107,15 +107,13 @@ export function createAlarmsJudge(report: (outcome: Outcome<AlarmTag>) => void):
     return orders.get(getOrderKey(from, getTimeoutTimerName(orderNumber))) as Order;
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
-    const order = findOrder(sent);
-    const flight = { sent };
-    underWay.set(getMessageKey(sent), flight);
+  function onSent(message: LoggedMessage<Order>): void {
+    const { sent, subject: order } = message;
     if (sent.kind !== 'order') {
-      order.answer = flight;
+      order.answer = message;
       return;
     }
-    order.request = flight;
+    order.request = message;
     const answers = getRecord(order.app).answers.splice(0);
     const previousTimeoutUs = Number(facts.apps[order.app]?.timeoutUs);
     const last = answers.at(-1);
@@ -124,11 +122,8 @@ export function createAlarmsJudge(report: (outcome: Outcome<AlarmTag>) => void):
     updateApp(order.app, { timeoutUs: order.timeoutUs });
   }
 
-  function onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {
-    const flight = underWay.get(getMessageKey(end)) as Flight;
-    underWay.delete(getMessageKey(end));
-    flight.end = end;
-    const tookUs = getRoundTripUs(findOrder(flight.sent));
+  function onMessageEnd(order: Order, end: EntryOf<'delivered' | 'dropped'>): void {
+    const tookUs = getRoundTripUs(order);
     if (tookUs !== null) {
       const record = getRecord(end.to);
       const meanUs = record.meanUs ?? tookUs;
@@ -139,8 +134,9 @@ export function createAlarmsJudge(report: (outcome: Outcome<AlarmTag>) => void):
   }
 
   function onEntry(entry: Entry): void {
-    if (entry.type === 'sent') onSent(entry);
-    else if (entry.type === 'delivered' || entry.type === 'dropped') onMessageEnd(entry);
+    const message = ledger.read(entry);
+    if (message?.end) onMessageEnd(message.subject, message.end);
+    else if (message) onSent(message);
     else if (entry.type === 'invoked') {
       const key = getOrderKey(entry.node, getTimeoutTimerName(++getRecord(entry.node).orderCount));
       orders.set(key, { invoked: entry, app: entry.node ?? '', timeoutUs: 0, hasTimedOut: false });

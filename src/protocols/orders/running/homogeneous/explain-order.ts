@@ -1,21 +1,17 @@
 /** Compares an order's timeout with what became of its messages. */
 
+import { describeLoss, type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { EntryOf, Micros } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
-
-export interface Flight {
-  readonly sent: EntryOf<'sent'>;
-  end?: EntryOf<'delivered' | 'dropped'>;
-}
 
 export interface Order {
   readonly invoked: EntryOf<'invoked'>;
   readonly app: string;
   timeoutUs: Micros;
-  request?: Flight;
+  request?: LoggedMessage;
   /** Sam sends it when he bakes the pizza. */
-  answer?: Flight;
+  answer?: LoggedMessage;
   /** When Sam crashed while he paused over this order. */
   crashUs?: Micros;
   hasTimedOut: boolean;
@@ -32,10 +28,8 @@ export const formatWait = (us: Micros): string => `${Math.round(us / 1000)} ms`;
 
 function describeFailure({ request, answer, crashUs }: Order): string {
   if (crashUs !== undefined) return 'Sam crashed during his pause';
-  const end = (answer ?? request)?.end;
-  const reason = end?.type === 'dropped' && end.reason;
-  if (reason === 'receiver down') return 'The order found Sam down';
-  return `${answer ? 'His “OK”' : 'The order'} ${reason === 'cut' ? 'hit the cut link' : 'got lost'}`;
+  const loss = describeLoss(answer ?? request);
+  return loss ? `${answer ? 'His “OK”' : 'The order'} ${loss}` : 'The order found Sam down';
 }
 
 function describeOrder(order: Order): string {
@@ -65,8 +59,5 @@ export function explainOrder(order: Order): Explanation {
   ];
   if (answer) marks.push({ node: 'kitchen', at: answer.sent.at, label: 'bakes', tone: 'stored' });
   if (crashUs !== undefined) marks.push({ node: 'kitchen', at: crashUs, label: 'crash', tone: 'fault' });
-  const entries = [request?.sent, request?.end, answer?.sent, answer?.end].filter(
-    (entry) => entry !== undefined,
-  );
-  return { text: describeOrder(order), entries, marks };
+  return { text: describeOrder(order), entries: listEntries([request, answer]), marks };
 }

@@ -1,11 +1,18 @@
 import { cross, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { createSnapshot } from '#/engine/results/snapshot';
-import { createEndlessSimulation } from '#/engine/running/endless-run';
-import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
-import type { Change } from '#/engine/running/session';
-import { type Claim, checkClaims, traceMessages } from '#/engine/running/trace-oracle.fixture';
-import type { Entry, HistoryEvent, Params } from '#/engine/sim';
+import {
+  checkOutcomes,
+  crash,
+  playRuns,
+  playScript,
+  REPAIR,
+  replayRun,
+  set,
+} from '#/engine/running/conformance.fixture';
+import { listFinalOutcomes } from '#/engine/running/random-play.fixture';
+import type { Script } from '#/engine/running/session';
+import { type Claim, traceMessages } from '#/engine/running/trace-oracle.fixture';
+import type { Entry, Params } from '#/engine/sim';
 import { findTimeout } from '../../order-outcomes';
 import { alarmsSpec, measureAlarms } from '../../spec';
 import type { OrderId } from '../../types';
@@ -23,25 +30,13 @@ const FATES: Readonly<Record<string, string>> = {
   'found Sam down': 'receiver down',
 };
 
-/** A number waits for that many gaps. */
-function play(...steps: (Change | number)[]) {
-  const recording = recordSession(system, DESIGNS);
-  for (const step of steps)
-    if (typeof step === 'number') recording.wait(Math.round(step * system.gapUs));
-    else recording.session.apply(step);
-  return recording;
-}
+const play = (...script: Script) => playScript(system, DESIGNS, script);
 
-const set = (slider: string, value: number): Change => ({ type: 'set', slider, value });
-
-const runs = [
-  ...range(20).map((seed) => playRandomly(system, DESIGNS, seed)),
-  // Random play seldom begins with settled timeouts, slows a link in steps, or crashes during a pause.
-  play(18, set('delay', 360), 3, set('delay', 520), 3, { type: 'repair' }, 12),
-  play(18, set('delay', 40), 3, set('pause', 450), 2.2, { type: 'crash', node: 'kitchen' }, 12),
-].flatMap(({ runs: recorded }) =>
-  recorded.map((run, row) => ({ ...run, params: DESIGNS[row]?.params ?? {} })),
-);
+// Random play seldom begins with settled timeouts, slows a link in steps, or crashes during a pause.
+const runs = playRuns(system, DESIGNS, 20, [
+  [18, set('delay', 360), 3, set('delay', 520), 3, REPAIR, 12],
+  [18, set('delay', 40), 3, set('pause', 450), 2.2, crash('kitchen'), 12],
+]);
 
 const toMs = (us: number | undefined) => Math.round(Number(us) / 1000);
 
@@ -144,18 +139,7 @@ function readOrders(trace: readonly Entry[], app: string) {
 describe('the judge of two networks', () => {
   it('finds exactly the false and the true alarms that the spec finds in the whole history', () => {
     for (const run of runs) {
-      const history: HistoryEvent[] = [];
-      const simulation = createEndlessSimulation(system, run.params, { trace: null, history });
-      for (const entry of run.trace) {
-        if (entry.type !== 'command') continue;
-        while (simulation.index < entry.event - 1) simulation.next();
-        simulation.apply(entry.command, entry.at);
-      }
-      while (simulation.index < Number(run.trace.at(-1)?.event)) simulation.next();
-      const state = { view: simulation.view(), history, metrics: null };
-      const { falseAlarms, histories } = measureAlarms(
-        createSnapshot(system.scenario, system.module, alarmsSpec, state, false),
-      );
+      const { falseAlarms, histories } = measureAlarms(replayRun(system, alarmsSpec, run));
       const listIds = (status: string) =>
         listFinalOutcomes(run)
           .flatMap((outcome) => (outcome.status === status ? outcome.id : []))
@@ -171,23 +155,18 @@ describe('the judge of two networks', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    const seen = new Set<string>();
-    const known = new Set<string>();
-    for (const [run, app] of cross(runs, ['office', 'ferry'])) {
-      const { readOrder, getTimeoutMs } = readOrders(run.trace, app);
-      for (const outcome of listFinalOutcomes(run).filter(({ node }) => node === app)) {
-        const { claims, tags } = readOrder(Number(outcome.id.split('/')[1]));
-        expect(outcome.listTags()).toEqual(Object.entries(tags).flatMap(([tag, is]) => (is ? tag : [])));
-        checkClaims(outcome.explain().text, claims, seen);
-        const { view, facts } = outcome.moment;
+    const rareTags = ['right', 'wrong', 'error', 'raised-by-quick-answer', 'slow-to-notice', 'kept-up'];
+    checkOutcomes(runs, rareTags, ({ trace }) => {
+      const [office, ferry] = [readOrders(trace, 'office'), readOrders(trace, 'ferry')];
+      return ({ id, node, moment: { view, facts } }) => {
+        const { readOrder, getTimeoutMs } = node === 'office' ? office : ferry;
+        const { claims, tags } = readOrder(Number(id.split('/')[1]));
         const { apps } = facts as AlarmFacts;
         const gauge = system.gauges.officeTimeout?.read({ apps }, view.at).value;
-        expect(app === 'office' ? gauge : toMs(apps[app]?.timeoutUs)).toBe(getTimeoutMs(view.index));
-        for (const tag of outcome.listTags()) seen.add(tag);
-        for (const name of [...Object.keys(tags), ...claims.map(([{ source }]) => source)]) known.add(name);
-      }
-    }
-    expect([...known].filter((name) => !seen.has(name))).toEqual([]);
+        expect(node === 'office' ? gauge : toMs(apps.ferry?.timeoutUs)).toBe(getTimeoutMs(view.index));
+        return { tags: Object.entries(tags).flatMap(([tag, is]) => (is ? tag : [])), claims };
+      };
+    });
   });
 });
 
