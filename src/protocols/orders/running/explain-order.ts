@@ -1,15 +1,11 @@
 /** Says what became of an order, from its own tries and the crash that it met. */
 
+import { describeLoss, type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
 import { capitalize, formatDuration } from '#/engine/text';
 import type { StreamParams } from './roles';
 import type { AppStatus, Story } from './story';
-
-interface Flight {
-  readonly sent: EntryOf<'sent'>;
-  end?: EntryOf<'delivered' | 'dropped'>;
-}
 
 export interface Crash {
   readonly at: Micros;
@@ -17,9 +13,11 @@ export interface Crash {
   unpaidCount: number;
 }
 
-export interface Try extends Flight {
+export interface Try {
   readonly attempt: number;
-  reply?: Flight;
+  readonly request: LoggedMessage;
+  /** The server may send it long after the request has arrived. */
+  reply?: LoggedMessage;
   keyAt?: Micros;
   /** `nth` counts the order's ledger entries, from 1. */
   work?: { readonly entry: Entry; readonly nth: number };
@@ -58,7 +56,7 @@ type LaneMark = Explanation['marks'][number];
 const findWork = ({ tries }: TrackedOrder, nth: number) => tries.find(({ work }) => work?.nth === nth);
 
 /** Whether a repeat had to wait for the commit of another try. */
-const hasWaited = ({ end, reply }: Try) => reply?.sent.at !== end?.at;
+const hasWaited = ({ request, reply }: Try) => reply?.sent.at !== request.end?.at;
 
 /** Returns how long the app had a confirmation before the work was done, or else 0. */
 export function getLeadUs(order: TrackedOrder): Micros {
@@ -76,22 +74,21 @@ export function createExplainer(story: Story, { timeoutUs, deduplication, sends 
   const nameTry = (one: Try | undefined) =>
     sends === 'once' ? `the ${nouns.request}` : `try ${one?.attempt}`;
 
-  function describeDrop({ end }: Flight): string | undefined {
-    if (end?.type !== 'dropped') return undefined;
-    if (end.reason === 'receiver down') return `arrived while ${server.name} was down`;
-    return end.reason === 'cut' ? 'hit the cut link' : 'got lost';
+  function describeDrop(message: LoggedMessage): string | undefined {
+    if (message.end?.type !== 'dropped') return undefined;
+    return describeLoss(message) ?? `arrived while ${server.name} was down`;
   }
 
   /** Says why a try got no answer within its timeout. */
   function describeFailure(failed: Try): string {
-    const { sent, reply, crash } = failed;
-    if (describeDrop(failed)) return `${nameTry(failed)} ${describeDrop(failed)}`;
+    const { request, reply, crash } = failed;
+    if (describeDrop(request)) return `${nameTry(failed)} ${describeDrop(request)}`;
     if (crash) return `${server.name} crashed between its two writes`;
     if (!reply || !describeDrop(reply))
       return `the round trip took longer than the timeout of ${formatDuration(timeoutUs)}`;
     const noun = reply.sent.kind === 'confirmation' ? nouns.reply : 'refusal';
     const owner = sends === 'once' ? '' : ` for ${nameTry(failed)}`;
-    const lateness = reply.sent.at - sent.at > timeoutUs ? ' was late and' : '';
+    const lateness = reply.sent.at - request.sent.at > timeoutUs ? ' was late and' : '';
     return `the ${noun}${owner}${lateness} ${describeDrop(reply)}`;
   }
 
@@ -100,7 +97,7 @@ export function createExplainer(story: Story, { timeoutUs, deduplication, sends 
     const [first, second] = [findWork(order, 1), findWork(order, 2)] as [Try, Try];
     if (deduplication === 'never')
       return [describeFailure(first), `${server.name} took each copy for a new ${nouns.order}`];
-    return (first.crash?.at ?? Infinity) <= (second.end?.at ?? 0)
+    return (first.crash?.at ?? Infinity) <= (second.request.end?.at ?? 0)
       ? [describeFailure(first), `${nameTry(second)} found no key`]
       : [`${nameTry(second)} found no key, because ${nameTry(first)} hadn’t saved it yet`];
   }
@@ -166,7 +163,7 @@ export function createExplainer(story: Story, { timeoutUs, deduplication, sends 
       if (deduplication !== 'with the work') add('server', keyAt, 'key', 'stored');
     }
     // A repeat that waits for a transaction is recognised at the commit, which has its mark.
-    if (recognised && !hasWaited(recognised)) add('server', recognised.end?.at, 'known', 'plain');
+    if (recognised && !hasWaited(recognised)) add('server', recognised.request.end?.at, 'known', 'plain');
     add('server', erased?.crash?.at, 'crash', 'fault');
     if (story.describeOvertaking && !harm) add('server', overtaker?.at, `#${overtaker?.number}`, 'plain');
     const isFalse = harm === 'mislabelled' || harm === 'unpaid';
@@ -182,13 +179,13 @@ export function createExplainer(story: Story, { timeoutUs, deduplication, sends 
   return function explainOrder(order: TrackedOrder, nowUs: Micros): () => Explanation {
     const text = describeOrder(order, nowUs);
     const marks = listMarks(order, nowUs);
-    const flights = order.tries.flatMap((one) => [one, one.reply ?? []].flat());
+    const messages = order.tries.flatMap(({ request, reply }) => [request, reply]);
     const omitsRepeats = order.tryCount > order.tries.length;
     return () => ({
       text,
       omitsRepeats,
       marks,
-      entries: flights.flatMap(({ sent, end }) => [sent, end ?? []].flat()),
+      entries: listEntries(messages),
     });
   };
 }

@@ -1,7 +1,7 @@
 /** Follows each order through its tries, and compares what the app shows with what the server has done. */
 
 import { asMessage } from '#/engine/contracts/selectors';
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
 import { shouldRetry } from '../app';
@@ -65,8 +65,9 @@ export interface StreamFacts {
 const FIRST_TRIES = 3;
 const MAX_WORKS = 4;
 
-const isAtServer = ({ end, reply, crash }: Try) => end?.type === 'delivered' && !reply && !crash;
-const hasEnded = ({ end, reply, crash }: Try) => end?.type === 'dropped' || !!crash || !!reply?.end;
+const isAtServer = ({ request, reply, crash }: Try) => request.end?.type === 'delivered' && !reply && !crash;
+const hasEnded = ({ request, reply, crash }: Try) =>
+  request.end?.type === 'dropped' || !!crash || !!reply?.end;
 
 function findHarm({ status, workCount, tries }: TrackedOrder, { timeoutHarm }: Story): Harm | undefined {
   if (workCount > 1) return 'extra';
@@ -110,7 +111,7 @@ export function createStreamJudge(
 ): RunningJudge<StreamFacts> {
   const explainOrder = createExplainer(story, params);
   const orders = new Map<number, TrackedOrder>();
-  const underWay = new Map<string, TryId>();
+  const ledger = new Ledger<TryId>(({ body }) => body as TryId);
   const reportedWrong = new WeakSet<TrackedOrder>();
   const counts = { extra: 0, lost: 0, unpaid: 0, mislabelled: 0, unknown: 0, surplus: 0, repeats: 0 };
   let shown: readonly TrackedOrder[] = [];
@@ -166,32 +167,30 @@ export function createStreamJudge(
     endedWaitsUs = [...endedWaitsUs.slice(1 - MAX_PENDING), ending.at - order.invoked.at];
   }
 
-  function onTry(order: TrackedOrder, sent: EntryOf<'sent'>, attempt: number): void {
+  function onTry(order: TrackedOrder, request: LoggedMessage, attempt: number): void {
     const isKept = (one: Try) =>
       one.attempt <= FIRST_TRIES ||
       !hasEnded(one) ||
       (one.work?.nth ?? Infinity) <= MAX_WORKS ||
       one === order.recognised ||
       one === order.erased;
-    order.tries = [...order.tries.filter(isKept), { sent, attempt }];
+    order.tries = [...order.tries.filter(isKept), { request, attempt }];
     if (order.tryCount++ > 0) counts.repeats++;
     show(order);
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
+  function onSent(message: LoggedMessage): void {
+    const { sent } = message;
     const { kind, body } = asMessage<StreamMessages>(sent);
-    underWay.set(getMessageKey(sent), body);
-    if (kind === 'order') return onTry(orders.get(body.orderNumber) as TrackedOrder, sent, body.attempt);
+    if (kind === 'order') return onTry(orders.get(body.orderNumber) as TrackedOrder, message, body.attempt);
     const [order, one] = find(body);
-    one.reply = { sent };
+    one.reply = message;
     if (body.isRepeat) order.recognised ??= one;
     judge(order, sent.at);
   }
 
-  function onEnded(end: EntryOf<'delivered' | 'dropped'>): void {
-    const [order, one] = find(underWay.get(getMessageKey(end)) as TryId);
-    underWay.delete(getMessageKey(end));
-    (one.reply ?? one).end = end;
+  function onEnded(id: TryId, end: EntryOf<'delivered' | 'dropped'>): void {
+    const [order, one] = find(id);
     if (one.reply && end.type === 'delivered' && order.status === 'pending') {
       order.status = end.kind === 'confirmation' ? 'confirmed' : 'wrong-address';
       endWait(order, end);
@@ -266,10 +265,11 @@ export function createStreamJudge(
 
   return {
     onEntry(entry: Entry) {
-      if (entry.type === 'invoked') onInvoked(entry);
+      const message = ledger.read(entry);
+      if (message?.end) onEnded(message.subject, message.end);
+      else if (message) onSent(message);
+      else if (entry.type === 'invoked') onInvoked(entry);
       else if (entry.type === 'completed' && entry.outcome === 'failed') onRejected(entry.op, entry.at);
-      else if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
       else if (entry.type === 'persisted') (entry.key === 'ledger' ? onWork : onKey)(entry);
       else if (entry.type === 'timer fired' && entry.node === 'client') onTimeout(entry);
       else if (entry.type === 'crashed') onServerCrashed(entry.at);

@@ -1,17 +1,20 @@
 import { group, max, mean, range, sum } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { createSnapshot } from '#/engine/results/snapshot';
-import { createEndlessSimulation, type KeptOutcome } from '#/engine/running/endless-run';
-import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
-import type { RunningSystem } from '#/engine/running/running-system';
-import type { Change } from '#/engine/running/session';
 import {
-  type Claim,
-  checkClaims,
-  type TracedMessage,
-  traceMessages,
-} from '#/engine/running/trace-oracle.fixture';
-import type { Entry, HistoryEvent, Json, Params } from '#/engine/sim';
+  checkOutcomes,
+  claim,
+  crash,
+  playRuns,
+  REPAIR,
+  replayRun,
+  set,
+} from '#/engine/running/conformance.fixture';
+import type { KeptOutcome } from '#/engine/running/endless-run';
+import { listFinalOutcomes, recordSession } from '#/engine/running/random-play.fixture';
+import type { RunningSystem } from '#/engine/running/running-system';
+import type { Script } from '#/engine/running/session';
+import { type Claim, type TracedMessage, traceMessages } from '#/engine/running/trace-oracle.fixture';
+import type { Entry, Json, Params } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { commentSpec, measureComments } from '../comment-spec';
 import { measureOrders } from '../order-outcomes';
@@ -19,15 +22,12 @@ import type { TryId } from './roles';
 import type { StreamFacts } from './stream-judge';
 import { charges, keyedPayments, labelledComments, pizzas } from './streams';
 
-type Step = Change | number;
-
-const set = (slider: string, value: number): Change => ({ type: 'set', slider, value });
-const CRASH: Change = { type: 'crash', node: 'server' };
+const CRASH = crash('server');
 const REPEATS = { sends: 'until confirmed' };
 const KEYED = { ...REPEATS, deduplication: 'with the work' };
 
 /** `scripts` reach what random play seldom does. A number waits for that many gaps. */
-const STORIES: readonly { system: RunningSystem; designs: Params[]; scripts: Step[][] }[] = [
+const STORIES: readonly { system: RunningSystem; designs: Params[]; scripts: Script[] }[] = [
   {
     system: charges,
     designs: [{}, { timeoutUs: 500_000 }, { sends: 'with retries' }],
@@ -55,26 +55,14 @@ const STORIES: readonly { system: RunningSystem; designs: Params[]; scripts: Ste
   },
 ];
 
-const runs = STORIES.flatMap(({ system, designs, scripts }) => {
-  const rows = designs.map((params) => ({ params }));
-  const scripted = scripts.map((steps) => {
-    const recording = recordSession(system, rows);
-    for (const step of [...steps, { type: 'repair' } as const, 8])
-      if (typeof step === 'number') recording.waitGaps(step);
-      else recording.session.apply(step);
-    return recording;
-  });
-  return [...range(4, 12).map((seed) => playRandomly(system, rows, seed)), ...scripted].flatMap(
-    ({ session, runs: recorded }) =>
-      recorded.map((run, row) => ({
-        ...run,
-        system,
-        design: designs[row] ?? {},
-        facts: session.runs[row]?.getMoment().facts as StreamFacts,
-        nowUs: session.nowUs,
-      })),
-  );
-});
+const runs = STORIES.flatMap(({ system, designs, scripts }) =>
+  playRuns(
+    system,
+    designs.map((params) => ({ params })),
+    10,
+    scripts.map((script) => [...script, REPAIR, 8]),
+  ).map((run) => ({ ...run, system })),
+);
 type Run = (typeof runs)[number];
 
 const toNumber = (id: string) => Number(id.split('/')[1]);
@@ -197,10 +185,6 @@ function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
     Math.sign((getTry(posted)?.work?.id ?? Number.NaN) - (answered?.reply?.sent.id ?? 0));
   const hasEnded = (expected: string) => (wait: string) =>
     status === expected && formatDuration(waitUs) === wait;
-  const claim = (source: string, holds: (...groups: string[]) => unknown): Claim => [
-    new RegExp(source),
-    (...groups) => expect(holds(...groups)).toBeTruthy(),
-  ];
   return [
     claim(
       'CLIENT already had (\\d) \\w+ without an answer, which is its limit',
@@ -337,24 +321,23 @@ function checkFacts({ system }: Run, { orders }: Oracle, { moment, endUs }: Kept
   );
 }
 
-/** Runs the same commands again, with the history that a spec reads. */
-function replay({ system, design, trace, nowUs }: Run) {
-  const history: HistoryEvent[] = [];
-  const simulation = createEndlessSimulation(system, design, { trace: null, history });
-  for (const entry of trace) {
-    if (entry.type !== 'command') continue;
-    while (simulation.index < entry.event - 1) simulation.next();
-    expect(simulation.apply(entry.command, entry.at)).toBeNull();
-  }
-  while ((simulation.nextAt() ?? Infinity) <= nowUs) simulation.next();
-  const state = { view: simulation.view(), history, metrics: null };
-  return createSnapshot(system.scenario, system.module, commentSpec, state, false);
+/** Returns what a judge knows at the end of a run. */
+function readFinalFacts({ system, params, trace }: Run): unknown {
+  const judge = system.createJudge(params, () => {});
+  for (const entry of trace) judge.onEntry(entry);
+  return judge.getFacts();
 }
+
+const normalize = (text: string) =>
+  text
+    .toLowerCase()
+    .replace(/the browser|the app|(the|your) phone/g, 'CLIENT')
+    .replace(/the service|the server|\bsam\b|payments(?!,)/g, 'SERVER');
 
 describe('the judge of a stream of orders', () => {
   it('finds exactly the harm that the specs find in the whole history', () => {
     for (const run of runs) {
-      const snapshot = replay(run);
+      const snapshot = replayRun(run.system, commentSpec, run);
       const { surplus, unfulfilled, extra } = measureOrders(snapshot);
       const isMissing = ({ status }: { status: string }) =>
         status === 'confirmed' || (run.system === pizzas && status === 'timed-out');
@@ -367,18 +350,17 @@ describe('the judge of a stream of orders', () => {
       expect(new Set(wrong.map(({ id }) => toNumber(id)))).toEqual(
         new Set(harmed.map(({ orderNumber }) => orderNumber)),
       );
-      expect(run.facts).toMatchObject({ counts: { surplus: extra }, overdueCount: 0 });
+      expect(readFinalFacts(run)).toMatchObject({ counts: { surplus: extra }, overdueCount: 0 });
       const isSafe =
         run.system === labelledComments
-          ? run.design.savesAnswers
-          : run.design.deduplication === 'with the work';
+          ? run.params.savesAnswers
+          : run.params.deduplication === 'with the work';
       if (isSafe) expect(wrong).toEqual([]);
     }
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    const seen = new Set<string>();
-    const known = new Set([
+    const rareTags = [
       'silent-never',
       'silent-once',
       'silent-twice',
@@ -387,27 +369,17 @@ describe('the judge of a stream of orders', () => {
       'early',
       'two-unpaid',
       'done-after-refusal',
-    ]);
-    for (const run of runs) {
+    ];
+    checkOutcomes(runs, rareTags, (run) => {
       const readOracle = createOracle(run);
-      for (const outcome of run.outcomes.keys()) {
+      return (outcome) => {
         const oracle = readOracle(outcome.moment.view.index, toNumber(outcome.id));
-        const tags = listTags(oracle, outcome.moment.facts as StreamFacts);
-        expect([outcome.status, ...outcome.listTags()].join()).toBe([tags[0], ...tags].join());
         checkFacts(run, oracle, outcome);
-        const claims = listClaims(oracle, outcome);
-        const text = outcome
-          .explain()
-          .text.toLowerCase()
-          .replace(/the browser|the app|(the|your) phone/g, 'CLIENT')
-          .replace(/the service|the server|\bsam\b|payments(?!,)/g, 'SERVER');
-        checkClaims(text, claims, seen);
-        expect(text.split('. ').length).toBeLessThanOrEqual(2);
-        for (const tag of tags) seen.add(tag);
-        for (const [pattern] of claims) known.add(pattern.source);
-      }
-    }
-    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
+        expect(outcome.explain().text.split('. ').length).toBeLessThanOrEqual(2);
+        const tags = listTags(oracle, outcome.moment.facts as StreamFacts);
+        return { tags, claims: listClaims(oracle, outcome), normalize };
+      };
+    });
   });
 });
 
