@@ -1,66 +1,100 @@
 import { definePlayground, ms } from '#/course/author';
 import { charges } from '#/protocols/orders/running/streams';
+import curves from './curves.json' with { type: 'json' };
+
+const paidTwice = { type: 'gauge', gauge: 'doubled', label: 'paid twice' } as const;
+const noAnswer = { type: 'gauge', gauge: 'unknown', label: 'with no answer' } as const;
+const paid = { type: 'gauge', gauge: 'silentDone', label: 'paid, with no answer' } as const;
+
+const loseHalf = {
+  controls: [{ type: 'slider', slider: 'loss' }],
+  curve: { slider: 'loss', unit: 'per 100 payments, in the long run' },
+  hint: 'Set “Messages lost” to exactly 50 %.',
+  range: { slider: 'loss', min: 50, max: 50 },
+  solution: [{ type: 'set', slider: 'loss', value: 50 }],
+} as const;
 
 export default definePlayground({
   system: charges,
+  intro: 'Nora’s browser asks a service to charge $10, and waits for a receipt.',
   rows: [
     {
       id: 'once',
-      label: 'Ask once',
-      rule: 'The browser waits 200 ms for a receipt.',
+      label: 'Short timeout',
+      rule: 'The browser asks once, and waits 200 ms for a receipt.',
       params: {},
     },
     {
       id: 'wait',
-      label: 'Wait longer',
-      rule: 'The browser waits 500 ms for a receipt.',
+      label: 'Long timeout',
+      rule: 'The browser asks once, and waits 500 ms for a receipt.',
       params: { timeoutUs: 500 * ms },
     },
     {
       id: 'again',
-      label: 'Ask again',
-      rule: 'With no receipt after 200 ms, it asks once more.',
+      label: 'Retry',
+      rule: 'With no receipt after 200 ms, the browser retries once, and waits another 200 ms.',
       params: { sends: 'with retries' },
     },
   ],
   sliders: ['loss', 'delay'],
-  meters: [
-    { type: 'gauge', gauge: 'doubled', label: 'paid twice' },
-    { type: 'gauge', gauge: 'unknown', label: 'unknown' },
-    { type: 'gauge', gauge: 'longest-wait', label: 'longest wait' },
-  ],
+  meters: [paidTwice, paid, noAnswer],
+  curves,
   steps: [
     {
+      ...loseHalf,
+      id: 'two-silences',
+      guess: {
+        facts: 'Suppose the network loses half of all requests, and half of all receipts.',
+        question: 'In 100 payments, how often does Nora pay and get no answer?',
+        options: ['About 25 times', 'About 50 times', 'About 75 times'],
+        answer: 0,
+      },
+      rows: ['once', 'wait'],
+      meters: [paid, { type: 'count', status: 'unknown', label: 'with no answer, in all' }],
+      text: 'Set the loss to 50 %, and watch what is charged under each “no answer”.',
+      needs: [
+        { row: 'wait', tag: 'silent-once' },
+        { row: 'wait', tag: 'two-silences', isSameRequest: true },
+      ],
+      conclusion:
+        'About 75 payments get no answer. In about 25 of them, only the receipt got lost, so Nora has paid. The long timeout changes nothing, because a lost message never arrives.',
+    },
+    {
+      ...loseHalf,
+      id: 'count-the-double-charges',
+      guess: {
+        facts:
+          'Half of all messages still get lost, so Nora pays with no answer 25 times in 100. Now her browser retries once.',
+        question: 'In 100 payments, how often does Nora pay twice?',
+        options: ['Never', 'About 12 times', 'About 25 times'],
+        answer: 1,
+      },
+      rows: ['once', 'again'],
+      meters: [paidTwice, noAnswer],
+      text: 'Set the loss to 50 %, and watch for a charge of $20.',
+      needs: [{ row: 'again', tag: 'extra' }],
+      conclusion:
+        'A retry gets Nora more receipts. Its price: about 25 retries repeat a payment that was already charged, and half of them arrive. The service charges again, because it can’t recognise a retry.',
+    },
+    {
       id: 'only-waiting',
-      text: 'Make “Ask again” pay twice, while “Wait longer” gets its receipt.',
-      hint: 'Set “Delay” to 150 ms. A receipt then takes 300 ms, so it comes after the retry has left.',
-      conclusion: 'Waiting helps if a receipt is only slow. A retry cost $10 more.',
+      rows: ['wait', 'again'],
+      meters: [paidTwice],
+      controls: [{ type: 'slider', slider: 'delay' }],
+      text: 'Now no message gets lost. Make “Retry” pay twice anyway, while “Long timeout” gets its receipt.',
+      hint: 'Set “Delay” to 150 ms. The receipt then comes after 300 ms, between the two timeouts.',
       needs: [
         { row: 'again', tag: 'wrong' },
-        { row: 'once', tag: 'unknown', isSameRequest: true },
         { row: 'wait', tag: 'right', isSameRequest: true },
       ],
-      solution: [{ type: 'set', slider: 'delay', value: 150 }],
-    },
-    {
-      id: 'two-silences',
-      text: 'Make “Wait longer” show “no answer” twice: once with $10, once with $0.',
-      hint: 'Set “Messages lost” to 50 %. Wait until both cases are among the four payments that you see.',
-      conclusion: 'Even after a long wait, “no answer” can mean paid or not paid.',
-      needs: [{ row: 'wait', tag: 'two-silences' }],
-      solution: [{ type: 'set', slider: 'loss', value: 50 }],
-    },
-    {
-      id: 'twice-in-silence',
-      text: 'Leave all three browsers with “no answer”, while one pays twice.',
-      hint: 'Set “Delay” to 270 ms. A receipt then takes longer than any browser waits.',
-      conclusion: 'A retry can end in silence too. Without the retry, Nora paid only once.',
-      needs: [
-        { row: 'again', tag: 'silent-twice' },
-        { row: 'once', tag: 'silent-once', isSameRequest: true },
-        { row: 'wait', tag: 'silent-once', isSameRequest: true },
+      misses: [
+        { row: 'wait', tag: 'unknown', text: 'Now the receipt is too late for “Long timeout” as well.' },
+        { row: 'again', tag: 'right', text: 'The receipt still comes before “Retry” asks again.' },
       ],
-      solution: [{ type: 'set', slider: 'delay', value: 270 }],
+      solution: [{ type: 'set', slider: 'delay', value: 150 }],
+      conclusion:
+        '“Retry” paid twice, because a late receipt looks like a lost one. A longer timeout helps only with late messages. A safe retry needs a service that recognises it.',
     },
   ],
 });

@@ -1,64 +1,115 @@
 import { definePlayground } from '#/course/author';
 import { MARGIN_US, twoNetworks } from '#/protocols/orders/running/homogeneous/two-networks';
 
+const falseAlarms = {
+  type: 'count',
+  status: 'wrong',
+  label: 'false alarms',
+  singular: 'false alarm',
+} as const;
+const pause = { type: 'slider', slider: 'pause' } as const;
+const longPause = { type: 'set', slider: 'pause', value: 450 } as const;
+const crash = { type: 'crash', node: 'kitchen' } as const;
+
 export default definePlayground({
   system: twoNetworks,
+  intro: 'An office and a ferry order pizzas from Sam, and say “Order failed” after a timeout.',
   rows: [
     {
       id: 'fixed',
-      label: 'Fixed',
-      rule: 'Both apps wait 500 ms, whatever their link.',
+      label: 'Fixed timeout',
+      rule: 'Both apps wait 500 ms, on any link.',
       params: {},
     },
     {
       id: 'adaptive',
-      label: 'Adaptive',
-      rule: 'Each app measures its link, and waits for average + 4 × deviation.',
+      label: 'Adaptive timeout',
+      rule: 'Each app measures its answers, also late ones, and waits average + 4 × deviation.',
       params: { timeoutMode: 'adaptive' },
     },
     {
       id: 'margin',
-      label: 'With margin',
-      rule: 'Each app waits for average + 4 × deviation + 400 ms.',
+      label: 'Extra margin',
+      rule: 'Each app waits its adaptive timeout + 400 ms.',
       params: { timeoutMode: 'adaptive', timeoutMarginUs: MARGIN_US },
     },
   ],
   sliders: ['delay', 'pause'],
-  meters: [
-    { type: 'count', status: 'wrong', label: 'false alarms' },
-    { type: 'gauge', gauge: 'officeTimeout', label: 'office timeout' },
-  ],
+  meters: [falseAlarms, { type: 'gauge', gauge: 'officeTimeout', label: 'office timeout' }],
   steps: [
     {
-      id: 'quicker-but-longer',
-      text: 'Make the ferry’s “Adaptive” timeout jump up, without a slow answer.',
-      hint: 'Set “Ferry’s delay” to 40 ms. The deviation counts any distance from the average.',
-      conclusion: 'A quick answer is a deviation too, and can raise the timeout.',
-      needs: [{ row: 'adaptive', tag: 'raised-by-quick-answer', node: 'ferry' }],
-      solution: [{ type: 'set', slider: 'delay', value: 40 }],
+      id: 'catch-up',
+      guess: {
+        facts:
+          'At sea, the ferry’s answers suddenly take 720 ms instead of 400 ms. Each answer moves the average 1/8 of the way, and the deviation 1/4.',
+        question: 'How many false alarms does “Adaptive timeout” raise before it catches up?',
+        options: ['None', '1 to 3', 'About 10', 'About 30'],
+        answer: 1,
+      },
+      rows: ['fixed', 'adaptive'],
+      meters: [falseAlarms],
+      controls: [{ type: 'slider', slider: 'delay' }],
+      text: 'Raise the ferry’s delay to 360 ms each way, and watch its timeout.',
+      hint: 'Set “Ferry’s delay” to 360 ms, so that an answer takes 720 ms.',
+      range: { slider: 'delay', min: 280 },
+      needs: [
+        { row: 'adaptive', tag: 'right', node: 'ferry' },
+        { row: 'fixed', tag: 'wrong', isSameRequest: true },
+      ],
+      count: 3,
+      solution: [{ type: 'set', slider: 'delay', value: 360 }],
+      conclusion:
+        '“Adaptive timeout” catches up within a few orders of a slowdown, because it measures the late answers. “Fixed timeout” keeps failing every order from the ferry, and the office never sees the problem.',
+    },
+    {
+      id: 'a-sudden-pause',
+      guess: {
+        facts:
+          'Answers take a steady 10 ms in the office, and 400 ms on the ferry. Suddenly, Sam pauses for 150 ms before each answer.',
+        question: 'Who gets a false alarm from “Adaptive timeout”?',
+        options: ['Only the office', 'Only the ferry', 'Both', 'Neither'],
+        answer: 2,
+      },
+      rows: ['adaptive', 'margin'],
+      controls: [pause],
+      text: 'Give Sam a pause, and watch who says “Order failed”.',
+      hint: 'Make “Sam’s pause” longer than before, or set it to 0 ms until the timeouts have shrunk again.',
+      needs: [
+        { row: 'adaptive', tag: 'wrong', node: 'ferry' },
+        { row: 'adaptive', tag: 'wrong', node: 'office' },
+      ],
+      // It waits first, because the step is about the moment at which the pauses begin.
+      solution: [0.5, longPause],
+      conclusion:
+        'Steady answers had left both apps almost no spare time. “Extra margin” covers a sudden pause of up to 400 ms. Its price is that the office needs that much longer to notice a crash.',
     },
     {
       id: 'slower-than-fixed',
-      text: 'Make the office notice a crash later with “Adaptive” than with “Fixed”.',
-      hint: 'Set “Sam’s pause” to 450 ms. After three orders from the office, crash Sam.',
-      conclusion: 'Pauses raised the timeout, and only answers can lower it.',
+      rows: ['fixed', 'adaptive'],
+      controls: [pause, { type: 'fault', label: 'Crash Sam', repairLabel: 'Restart Sam', changes: [crash] }],
+      text: 'Make the office notice a crash later with “Adaptive timeout” than with “Fixed timeout”.',
+      hint: 'Set “Sam’s pause” to 450 ms. When the office’s timeout is above 500 ms, crash Sam.',
       needs: [{ row: 'adaptive', tag: 'slow-to-notice', node: 'office' }],
-      solution: [{ type: 'set', slider: 'pause', value: 450 }, 3, { type: 'crash', node: 'kitchen' }],
-    },
-    {
-      id: 'keep-up',
-      text: 'Slow the ferry’s answers to 1 s, with no false alarm in “With margin”.',
-      hint: 'Set “Ferry’s delay” to 360 ms, and 3 orders later to 520 ms. After a false alarm, go back to 200 ms.',
-      conclusion: 'It kept up, but the ferry needs over 1 s to notice a crash.',
-      needs: [
-        { row: 'margin', tag: 'kept-up', node: 'ferry' },
-        { row: 'fixed', tag: 'wrong', isSameRequest: true },
+      misses: [
+        {
+          row: 'adaptive',
+          tag: 'error',
+          node: 'office',
+          text: '“Adaptive timeout” noticed first. Restart Sam. What would make the office’s timeout grow?',
+        },
       ],
-      solution: [
-        { type: 'set', slider: 'delay', value: 360 },
-        3,
-        { type: 'set', slider: 'delay', value: 520 },
-      ],
+      solution: [longPause, 3, crash],
+      followUp: {
+        text: 'It noticed later. Now restart Sam, end his pauses, and watch the office’s timeout.',
+        hint: 'Restart Sam, and set “Sam’s pause” to 0 ms. Wait until the office’s timeout is below 500 ms.',
+        needs: [{ row: 'adaptive', tag: 'short-timeout', node: 'office' }],
+        solution: [
+          { type: 'restart', node: 'kitchen' },
+          { type: 'set', slider: 'pause', value: 0 },
+        ],
+      },
+      conclusion:
+        'Sam’s pauses raised the office’s timeout, and only answers can lower it. With steady answers it keeps shrinking, so “Adaptive timeout” would again notice a crash in the office first.',
     },
   ],
 });

@@ -2,9 +2,14 @@ import { definePlayground } from '#/course/author';
 import { pizzas } from '#/protocols/orders/running/streams';
 import curves from './curves.json' with { type: 'json' };
 
-const extra = { type: 'gauge', gauge: 'surplus', label: 'extra pizzas' } as const;
-const repeats = { type: 'gauge', gauge: 'repeats', label: 'repeats sent' } as const;
-const rejected = { type: 'count', status: 'error', label: 'orders over our app’s limit' } as const;
+const extra = { type: 'gauge', gauge: 'surplus', label: 'extra pizzas', singular: 'extra pizza' } as const;
+const repeats = { type: 'gauge', gauge: 'repeats', label: 'repeats sent', singular: 'repeat sent' } as const;
+const rejected = {
+  type: 'count',
+  status: 'error',
+  label: 'orders over our app’s limit',
+  singular: 'order over our app’s limit',
+} as const;
 
 export default definePlayground({
   system: pizzas,
@@ -30,7 +35,7 @@ export default definePlayground({
     },
   ],
   sliders: ['loss', 'reply-loss'],
-  meters: [{ type: 'gauge', gauge: 'lost', label: 'orders lost' }, extra, repeats],
+  meters: [{ type: 'gauge', gauge: 'lost', label: 'orders lost', singular: 'order lost' }, extra, repeats],
   curves,
   steps: [
     {

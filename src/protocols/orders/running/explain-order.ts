@@ -7,12 +7,6 @@ import { capitalize, formatDuration } from '#/engine/text';
 import type { StreamParams } from './roles';
 import type { AppStatus, Story } from './story';
 
-export interface Crash {
-  readonly at: Micros;
-  /** The orders whose work it erased, and that were confirmed all the same. */
-  unpaidCount: number;
-}
-
 export interface Try {
   readonly attempt: number;
   readonly request: LoggedMessage;
@@ -21,8 +15,8 @@ export interface Try {
   keyAt?: Micros;
   /** `nth` counts the order's ledger entries, from 1. */
   work?: { readonly entry: Entry; readonly nth: number };
-  /** It ended this try at the server, before the reply. */
-  crash?: Crash;
+  /** The crash that ended this try at the server, before the reply. */
+  crash?: EntryOf<'crashed'>;
 }
 
 /** `extra`: done more than once. `unpaid`: confirmed, but never done. `mislabelled`: done, but shown as failed. */
@@ -108,11 +102,7 @@ export function createExplainer(story: Story, { timeoutUs, deduplication, sends 
     const [first] = tries as [Try];
     if (status === 'timed-out') return [...new Set(tries.map(describeFailure))];
     if (harm === 'extra') return listCausesOfExtra(order);
-    if (harm === 'unpaid') {
-      const count = erased?.crash?.unpaidCount ?? 0;
-      const total = count > 1 ? ` for ${count} pizzas` : '';
-      return [`${nameTry(answered)} found the key, and a crash stopped the charge${total}`];
-    }
+    if (harm === 'unpaid') return [`${nameTry(answered)} found the key, and a crash stopped the charge`];
     if (harm === 'mislabelled') {
       const [posted, refused] = [nameTry(findWork(order, 1)), nameTry(answered)];
       return [
@@ -137,15 +127,19 @@ export function createExplainer(story: Story, { timeoutUs, deduplication, sends 
     return order.tryCount > 1 || status === 'pending' ? [describeFailure(first)] : [];
   }
 
-  /** Returns at most two sentences: the cause, and the result. */
-  function describeOrder(order: TrackedOrder, nowUs: Micros): string {
+  /**
+   * Returns at most two sentences: the cause, and the result.
+   * @param finalWorkCount Higher than the order's, if tries have done the work again since `nowUs`.
+   */
+  function describeOrder(order: TrackedOrder, nowUs: Micros, finalWorkCount = order.workCount): string {
     const { invoked, status, ending, harm, overtaker } = order;
     if (order.blockers)
-      return `${capitalize(client.name)} already had ${order.blockers.length} ${nouns.order}s without an answer, which is its limit. It never sent #${order.number}.`;
+      return `${capitalize(client.name)} already had ${order.blockers.length} ${nouns.order}s without an answer, which is this playground’s limit. It never sent #${order.number}.`;
     const wait = formatDuration((ending?.at ?? nowUs) - invoked.at);
     const conjunction = ending && harm && harm !== 'lost' ? 'but' : 'and';
     const overtaking = overtaker && !harm ? story.describeOvertaking?.(overtaker.number) : undefined;
-    const work = overtaking ?? story.describeWork(order.workCount);
+    const later = finalWorkCount > order.workCount ? 'with later tries, ' : '';
+    const work = overtaking ?? later + story.describeWork(finalWorkCount);
     const result = `${client.name} ${story.statuses[status].verb} after ${wait}, ${conjunction} ${work}`;
     return [listCauses(order).join(', and '), result]
       .flatMap((text) => (text ? `${capitalize(text)}.` : []))
@@ -181,11 +175,16 @@ export function createExplainer(story: Story, { timeoutUs, deduplication, sends 
     const marks = listMarks(order, nowUs);
     const messages = order.tries.flatMap(({ request, reply }) => [request, reply]);
     const omitsRepeats = order.tryCount > order.tries.length;
-    return () => ({
-      text,
-      omitsRepeats,
-      marks,
-      entries: listEntries(messages),
-    });
+    // A wrong outcome is never replaced, although an app that still repeats the order can add to its harm.
+    const past = order.harm ? { ...order } : undefined;
+    return () => {
+      const hasGrown = past !== undefined && order.workCount > past.workCount;
+      return {
+        text: hasGrown ? describeOrder(past, nowUs, order.workCount) : text,
+        omitsRepeats: omitsRepeats || (hasGrown && order.tryCount > past.tryCount),
+        marks,
+        entries: listEntries(messages),
+      };
+    };
   };
 }

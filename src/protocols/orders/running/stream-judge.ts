@@ -6,7 +6,6 @@ import type { Outcome, RunningJudge, Status } from '#/engine/running/running-sys
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
 import { shouldRetry } from '../app';
 import {
-  type Crash,
   createExplainer,
   getLeadUs,
   type Harm,
@@ -25,24 +24,23 @@ import {
 import type { Story } from './story';
 
 /**
- * `silent-…`: the app gave up, and the work was done never, once or more often.
+ * `silent-never`, `silent-once`: the app gave up, and the work was done never, or once.
  * `two-silences`: of this order and another on the stage, one is `silent-never` and one `silent-once`.
- * `done-once`: the work was done exactly once so far.
  * `overtaken`: it is right, but a newer order was done first.
  * `early`: its confirmation arrived before its work was done.
- * `two-unpaid`: it is one of at least two orders that one crash has left unpaid.
+ * `found-down`: its first try arrived while the server was down.
+ * `done-before-refusal`: its first try did the work, and the app shows the refusal of a later one.
  * `done-after-refusal`: the work followed the refusal that the app shows.
  */
 export type StreamTag =
   | Status
   | Harm
-  | `silent-${'never' | 'once' | 'twice'}`
+  | `silent-${'never' | 'once'}`
   | 'two-silences'
-  | 'done-once'
   | 'overtaken'
   | 'early'
-  | 'two-unpaid'
-  | 'done-after-refusal';
+  | 'found-down'
+  | `done-${'before' | 'after'}-refusal`;
 
 export interface ShownOrder extends Pick<TrackedOrder, 'number' | 'status' | 'workCount' | 'hasKey'> {
   readonly harm: Harm | null;
@@ -51,14 +49,17 @@ export interface ShownOrder extends Pick<TrackedOrder, 'number' | 'status' | 'wo
 export interface StreamFacts {
   /** The orders with the latest news, by number. */
   readonly shown: readonly ShownOrder[];
-  /** Totals. All count orders, except for `surplus`, which is work beyond an order's first, and `repeats`, which are tries. */
-  readonly counts: Readonly<Record<Harm | 'unknown' | 'surplus' | 'repeats', number>>;
+  /**
+   * Totals. All count orders, except for `surplus`, which is work beyond an order's first, and `repeats`, which are tries.
+   * `unknown`: the app gave up, and all tries have ended. `silentDone`: those of them whose work was done.
+   */
+  readonly counts: Readonly<
+    Record<Harm | 'unknown' | 'silentDone' | 'early' | 'surplus' | 'repeats', number>
+  >;
   /** The orders that the app is repeating now. */
   readonly overdueCount: number;
-  /** The latest confirmations, and how long each took. */
-  readonly waits: readonly { readonly at: Micros; readonly waitUs: Micros }[];
-  /** How long the app waited for each of the latest orders, until an answer came or it gave up. */
-  readonly endedWaitsUs: readonly Micros[];
+  /** How long the latest confirmation took, among the orders since the last change of a fault or a slider. */
+  readonly latestWaitUs: Micros | null;
 }
 
 /** An explanation draws this many first tries, and this many that did the work. */
@@ -86,17 +87,19 @@ function getStatus({ harm, status, tryCount }: TrackedOrder): Status {
 const isSilent = ({ status, tries }: TrackedOrder) => status === 'timed-out' && tries.every(hasEnded);
 
 function listTags(order: TrackedOrder, shown: readonly TrackedOrder[]): StreamTag[] {
-  const { harm, workCount } = order;
+  const { harm, workCount, status } = order;
+  const [first] = order.tries;
+  const firstEnd = first?.request.end;
   const tags: StreamTag[] = [getStatus(order)];
   if (harm) tags.push(harm);
-  if (order.status === 'timed-out') tags.push(`silent-${(['never', 'once'] as const)[workCount] ?? 'twice'}`);
+  if (status === 'timed-out' && workCount < 2) tags.push(workCount === 0 ? 'silent-never' : 'silent-once');
   if (isSilent(order) && shown.some((other) => isSilent(other) && other.workCount + workCount === 1))
     tags.push('two-silences');
-  if (workCount === 1) tags.push('done-once');
   if (tags[0] === 'right' && order.overtaker) tags.push('overtaken');
   if (getLeadUs(order) > 0) tags.push('early');
-  if (harm === 'unpaid' && (order.erased?.crash?.unpaidCount ?? 0) > 1) tags.push('two-unpaid');
+  if (firstEnd?.type === 'dropped' && firstEnd.reason === 'receiver down') tags.push('found-down');
   if (isDoneAfterRefusal(order)) tags.push('done-after-refusal');
+  else if (status === 'wrong-address' && first?.work) tags.push('done-before-refusal');
   return tags;
 }
 
@@ -113,10 +116,20 @@ export function createStreamJudge(
   const orders = new Map<number, TrackedOrder>();
   const ledger = new Ledger<TryId>(({ body }) => body as TryId);
   const reportedWrong = new WeakSet<TrackedOrder>();
-  const counts = { extra: 0, lost: 0, unpaid: 0, mislabelled: 0, unknown: 0, surplus: 0, repeats: 0 };
+  const counts = {
+    extra: 0,
+    lost: 0,
+    unpaid: 0,
+    mislabelled: 0,
+    unknown: 0,
+    silentDone: 0,
+    early: 0,
+    surplus: 0,
+    repeats: 0,
+  };
   let shown: readonly TrackedOrder[] = [];
-  let waits: StreamFacts['waits'] = [];
-  let endedWaitsUs: readonly Micros[] = [];
+  let latestWaitUs: Micros | null = null;
+  let lastChangeId = 0;
   let newestDone = { number: 0, at: 0 };
 
   function show(order: TrackedOrder): void {
@@ -148,9 +161,12 @@ export function createStreamJudge(
     if (harm) {
       order.harm = harm;
       counts[harm]++;
-      if (harm === 'unpaid' && order.erased?.crash) order.erased.crash.unpaidCount++;
     }
     if (order.status === 'pending' || !order.tries.every(hasEnded)) return;
+    if (order.status === 'timed-out') {
+      counts.unknown++;
+      if (order.workCount > 0) counts.silentDone++;
+    }
     orders.delete(order.number);
     reportOrder(order, nowUs);
   }
@@ -160,11 +176,6 @@ export function createStreamJudge(
     const found = order?.tries.find((other) => other.attempt === attempt);
     if (!order || !found) throw new Error(`Try ${attempt} of #${orderNumber} isn’t under way.`);
     return [order, found];
-  }
-
-  function endWait(order: TrackedOrder, ending: Entry): void {
-    order.ending = ending;
-    endedWaitsUs = [...endedWaitsUs.slice(1 - MAX_PENDING), ending.at - order.invoked.at];
   }
 
   function onTry(order: TrackedOrder, request: LoggedMessage, attempt: number): void {
@@ -193,10 +204,10 @@ export function createStreamJudge(
     const [order, one] = find(id);
     if (one.reply && end.type === 'delivered' && order.status === 'pending') {
       order.status = end.kind === 'confirmation' ? 'confirmed' : 'wrong-address';
-      endWait(order, end);
+      order.ending = end;
       order.answered = one;
-      if (order.status === 'confirmed')
-        waits = [...waits.slice(1 - MAX_PENDING), { at: end.at, waitUs: end.at - order.invoked.at }];
+      if (order.status === 'confirmed' && order.invoked.id > lastChangeId)
+        latestWaitUs = end.at - order.invoked.at;
     }
     judge(order, end.at);
   }
@@ -204,6 +215,7 @@ export function createStreamJudge(
   function onWork(entry: EntryOf<'persisted'>): void {
     const [order, one] = find(entry.value as TryId);
     one.work = { entry, nth: ++order.workCount };
+    if (order.workCount === 1 && getLeadUs(order) > 0) counts.early++;
     if (order.workCount > 1) counts.surplus++;
     else if (newestDone.number > order.number) order.overtaker = newestDone;
     else newestDone = { number: order.number, at: entry.at };
@@ -220,8 +232,7 @@ export function createStreamJudge(
     const order = orders.get(Number(entry.name.split(' ').at(-1))) as TrackedOrder;
     if (!shouldRetry(params, order.tryCount)) {
       order.status = 'timed-out';
-      endWait(order, entry);
-      counts.unknown++;
+      order.ending = entry;
       judge(order, entry.at);
     } else if (params.sends === 'until confirmed') {
       // A wrong outcome is final, so it waits while each new try adds to the harm.
@@ -230,14 +241,13 @@ export function createStreamJudge(
     }
   }
 
-  function onServerCrashed(at: Micros): void {
-    const crash: Crash = { at, unpaidCount: 0 };
+  function onServerCrashed(crash: EntryOf<'crashed'>): void {
     for (const order of [...orders.values()]) {
       for (const one of order.tries.filter(isAtServer)) {
         one.crash = crash;
         order.erased ??= one;
       }
-      judge(order, at);
+      judge(order, crash.at);
     }
   }
 
@@ -272,7 +282,11 @@ export function createStreamJudge(
       else if (entry.type === 'completed' && entry.outcome === 'failed') onRejected(entry.op, entry.at);
       else if (entry.type === 'persisted') (entry.key === 'ledger' ? onWork : onKey)(entry);
       else if (entry.type === 'timer fired' && entry.node === 'client') onTimeout(entry);
-      else if (entry.type === 'crashed') onServerCrashed(entry.at);
+      else if (entry.type === 'crashed') onServerCrashed(entry);
+      else if (entry.type === 'command' && entry.command.verb !== 'invoke') {
+        lastChangeId = entry.id;
+        latestWaitUs = null;
+      }
     },
     getFacts: () => ({
       shown: shown.map(({ number, status, workCount, hasKey, harm }) => ({
@@ -283,8 +297,7 @@ export function createStreamJudge(
         harm: harm ?? null,
       })),
       counts: { ...counts },
-      waits,
-      endedWaitsUs,
+      latestWaitUs,
       overdueCount: [...orders.values()].filter(
         ({ status, tryCount }) => status === 'pending' && tryCount > 1,
       ).length,

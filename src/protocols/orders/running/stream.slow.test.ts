@@ -1,4 +1,4 @@
-import { group, max, mean, range, sum } from 'd3-array';
+import { group, range, sum } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import {
   checkOutcomes,
@@ -128,13 +128,12 @@ function createOracle({ trace, system }: Run) {
 
   return (event: number, number: number) => ({
     order: readOrder(number, event),
+    finalWorkCount: readOrder(number, Infinity).works.length,
     orders: [...messages.keys()].map((other) => readOrder(other, event)),
   });
 }
 type Oracle = ReturnType<ReturnType<typeof createOracle>>;
 
-const countUnpaidWith = ({ order, orders }: Oracle) =>
-  orders.filter(({ harm, crash }) => harm === 'unpaid' && crash === order.crash).length;
 const listOvertakers = ({ order, orders }: Oracle) =>
   orders
     .filter(
@@ -154,13 +153,15 @@ function listTags(oracle: Oracle, { shown }: StreamFacts): string[] {
     right: !harm && status === 'confirmed',
     unknown: !harm && tries.length > 0 && !answered,
     [harm ?? '']: harm,
-    [`silent-${['never', 'once', 'twice'][works.length]}`]: status === 'timed-out',
+    'silent-never': status === 'timed-out' && works.length === 0,
+    'silent-once': status === 'timed-out' && works.length === 1,
     'two-silences':
       status === 'timed-out' && works.length < 2 && silences.includes(0) && silences.includes(1),
-    'done-once': works.length === 1,
     overtaken: !harm && status === 'confirmed' && listOvertakers(oracle).length > 0,
     early: leadUs > 0,
-    'two-unpaid': harm === 'unpaid' && countUnpaidWith(oracle) > 1,
+    'found-down': tries[0]?.request.fate === 'receiver down',
+    'done-before-refusal':
+      status === 'wrong-address' && (tries[0]?.work?.id ?? Infinity) < (answered?.reply?.sent.id ?? 0),
     'done-after-refusal': status === 'wrong-address' && (works[0]?.id ?? 0) > (answered?.reply?.sent.id ?? 0),
   };
   return Object.keys(tags).filter((tag) => tags[tag]);
@@ -187,7 +188,7 @@ function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
     status === expected && formatDuration(waitUs) === wait;
   return [
     claim(
-      'CLIENT already had (\\d) \\w+ without an answer, which is its limit',
+      'CLIENT already had (\\d) \\w+ without an answer, which is this playground’s limit',
       (count) =>
         oracle.orders.filter((other) => other.status === 'pending' && other.tries.length > 0).length ===
         Number(count),
@@ -222,10 +223,7 @@ function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
           crash && [...works, ...keys].some(({ event }) => event === request.end?.event),
       ),
     ),
-    claim(
-      'a crash stopped the charge(?: for (\\d) pizzas)?',
-      (count = '1') => oracle.order.crash && harm === 'unpaid' && countUnpaidWith(oracle) === Number(count),
-    ),
+    claim('a crash stopped the charge', () => oracle.order.crash && harm === 'unpaid'),
     claim(`the unique index made ${TRY} wait for the commit`, (name) => {
       const { request, reply, work } = getTry(name) ?? {};
       return !work && !hasKeyAt(request?.end) && reply?.sent.event === works[0]?.event;
@@ -270,6 +268,10 @@ function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
     claim(`CLIENT (?:gave up|said “not sent”) after ${TIME}`, hasEnded('timed-out')),
     claim(`CLIENT said “refused” after ${TIME}`, hasEnded('wrong-address')),
     claim(', but(?= nora| SERVER has| friends)', () => harm),
+    claim(
+      'with later tries, (?:nora has paid \\$(\\d+)0|SERVER has baked (\\d+) pizzas)',
+      (paid, baked) => works.length < Number(paid ?? baked) && Number(paid ?? baked) <= oracle.finalWorkCount,
+    ),
     claim('nora has paid \\$(\\d+)', (dollars) => Number(dollars) === 10 * works.length),
     claim('SERVER has baked (\\d+) pizzas?', (count) => Number(count) === works.length),
     claim(
@@ -281,34 +283,38 @@ function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
   ];
 }
 
-function checkFacts({ system }: Run, { orders }: Oracle, { moment, endUs }: KeptOutcome): void {
+function checkFacts({ system, trace }: Run, { orders }: Oracle, { moment, endUs }: KeptOutcome): void {
   const facts = moment.facts as StreamFacts;
-  const count = (key: 'harm' | 'status', value: string) =>
-    orders.filter((order) => order[key] === value).length;
+  const count = (harm: string) => orders.filter((order) => order.harm === harm).length;
   const shown = orders.filter((order) => facts.shown.some(({ number }) => number === order.number));
-  const getEnd = ({ answered }: Oracle['order']) => answered?.reply?.end ?? { id: 0, at: 0 };
+  const getEnd = ({ answered }: Oracle['order']) => answered?.reply?.end ?? { id: 0 };
+  const change = trace.findLast(
+    (entry) =>
+      entry.event <= moment.view.index && entry.type === 'command' && entry.command.verb !== 'invoke',
+  );
   const confirmed = orders
-    .filter((order) => order.status === 'confirmed' && getEnd(order).at >= endUs - 6 * system.gapUs)
+    .filter(
+      ({ status, tries }) => status === 'confirmed' && Number(tries[0]?.request.sent.id) > (change?.id ?? 0),
+    )
     .sort((a, b) => getEnd(a).id - getEnd(b).id)
-    .slice(-4);
-  const ended = orders
-    .filter(({ status }) => status !== 'pending')
-    .sort((a, b) => (a.timer?.id ?? 0) - (b.timer?.id ?? 0))
-    .slice(-4);
-  const meanUs = mean(confirmed, ({ waitUs }) => waitUs);
+    .at(-1);
+  const silent = orders.filter(
+    ({ status, tries }) => status === 'timed-out' && !tries.some(({ isOpen }) => isOpen),
+  );
   expect(
     Object.fromEntries(Object.entries(system.gauges).map(([id, { read }]) => [id, read(facts, endUs).value])),
   ).toEqual({
-    doubled: count('harm', 'extra'),
+    doubled: count('extra'),
     surplus: sum(orders, ({ works }) => Math.max(0, works.length - 1)),
-    lost: count('harm', 'lost'),
-    unpaid: count('harm', 'unpaid'),
-    mislabelled: count('harm', 'mislabelled'),
-    unknown: count('status', 'timed-out'),
+    lost: count('lost'),
+    unpaid: count('unpaid'),
+    mislabelled: count('mislabelled'),
+    unknown: silent.length,
+    silentDone: silent.filter(({ works }) => works.length > 0).length,
+    early: orders.filter(({ leadUs }) => leadUs > 0).length,
     repeats: sum(orders, ({ tries }) => Math.max(0, tries.length - 1)),
     overdue: orders.filter(({ status, tries }) => status === 'pending' && tries.length > 1).length,
-    'longest-wait': max(ended, ({ waitUs }) => Math.round(waitUs / 1000)) ?? null,
-    wait: meanUs === undefined ? null : Math.round(meanUs / 1000),
+    wait: confirmed ? Math.round(confirmed.waitUs / 1000) : null,
   });
   expect(
     facts.shown
@@ -363,11 +369,11 @@ describe('the judge of a stream of orders', () => {
     const rareTags = [
       'silent-never',
       'silent-once',
-      'silent-twice',
       'two-silences',
       'overtaken',
       'early',
-      'two-unpaid',
+      'found-down',
+      'done-before-refusal',
       'done-after-refusal',
     ];
     checkOutcomes(runs, rareTags, (run) => {
@@ -380,6 +386,16 @@ describe('the judge of a stream of orders', () => {
         return { tags, claims: listClaims(oracle, outcome), normalize };
       };
     });
+  });
+
+  it('ends with the whole amount, also if Nora was still paying when the harm was reported', () => {
+    for (const run of runs.filter(({ system }) => system === keyedPayments)) {
+      const readOracle = createOracle(run);
+      for (const { id, explain } of listFinalOutcomes(run)) {
+        const { finalWorkCount } = readOracle(0, toNumber(id));
+        if (finalWorkCount > 1) expect(explain().text).toContain(`Nora has paid $${10 * finalWorkCount}.`);
+      }
+    }
   });
 });
 

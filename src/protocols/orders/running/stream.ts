@@ -1,6 +1,5 @@
 /** An app that keeps sending orders to one server. Its designs differ in the app's retries and the server's keys. */
 
-import { max, mean } from 'd3-array';
 import { asMessage } from '#/engine/contracts/selectors';
 import type { Reading, RunningSystem } from '#/engine/running/running-system';
 import { constantLatency } from '#/engine/scenario/builders';
@@ -17,8 +16,6 @@ import { createStreamJudge, type StreamFacts, type StreamTag } from './stream-ju
 import { createStreamScene } from './stream-scene';
 
 export const LINK = ['client', 'server'] as const;
-/** Without a confirmation for this many gaps, there is no wait to show. */
-const WAIT_GAPS = 6;
 
 const readCount = (value: number, tone: Reading['tone']): Reading => ({
   value,
@@ -31,19 +28,10 @@ const createTotal = (name: keyof StreamFacts['counts'], tone: Reading['tone']) =
   read: ({ counts }: StreamFacts) => readCount(counts[name], tone),
 });
 
-const readDuration = (us: number | undefined): Reading =>
-  us === undefined
+const readWait = ({ latestWaitUs: us }: StreamFacts): Reading =>
+  us === null
     ? { value: null, text: '–', tone: 'plain' }
     : { value: Math.round(us / 1000), text: formatDuration(us), tone: 'plain' };
-
-/** Returns the mean wait of the latest confirmations since a time. */
-const readWait = ({ waits }: StreamFacts, fromUs: number): Reading =>
-  readDuration(
-    mean(
-      waits.filter(({ at }) => at >= fromUs),
-      ({ waitUs }) => waitUs,
-    ),
-  );
 
 export function createStream(story: Story): RunningSystem<StreamFacts, StreamTag> {
   const { nouns, gapUs, statusNames, sliders, playbackUsPerSecond } = story;
@@ -100,13 +88,11 @@ export function createStream(story: Story): RunningSystem<StreamFacts, StreamTag
       unpaid: createTotal('unpaid', 'failed'),
       mislabelled: createTotal('mislabelled', 'failed'),
       unknown: createTotal('unknown', 'waiting'),
+      silentDone: createTotal('silentDone', 'waiting'),
+      early: createTotal('early', 'waiting'),
       repeats: createTotal('repeats', 'plain'),
       overdue: { read: ({ overdueCount }) => readCount(overdueCount, 'waiting') },
-      'longest-wait': {
-        requestCount: MAX_PENDING,
-        read: ({ endedWaitsUs }) => readDuration(max(endedWaitsUs)),
-      },
-      wait: { requestCount: MAX_PENDING, read: (facts, nowUs) => readWait(facts, nowUs - WAIT_GAPS * gapUs) },
+      wait: { requestCount: 1, read: readWait },
     },
     sliders,
     crashable: { server: [36, 0] },

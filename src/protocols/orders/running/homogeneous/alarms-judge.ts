@@ -3,24 +3,21 @@
 import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
-import { ms, second } from '#/engine/units';
+import { ms } from '#/engine/units';
 import { getTimeoutTimerName } from '../../app';
 import type { OrderId } from '../../types';
 import { explainOrder, getRoundTripUs, type Order } from './explain-order';
 import { APPS } from './roles';
 
 export const FIXED_TIMEOUT_US = 500 * ms;
-/** The ferry's round trip at the start. */
-export const USUAL_ROUND_TRIP_US = 400 * ms;
 /** A timeout has become much longer if it has grown by this much. */
 const RISE_US = 100 * ms;
 
 /**
- * `raised-by-quick-answer`: in time, with a `quickAnswer`. `slow-to-notice`: Sam had crashed, and the timeout was
- * longer than the fixed one. `kept-up`: an answer of 1 s or more was in time, and the app has had no false alarm since
- * it last got a usual answer in time.
+ * `slow-to-notice`: Sam had crashed, and the timeout was longer than the fixed one.
+ * `short-timeout`: answered in time, although the timeout was shorter than the fixed one.
  */
-export type AlarmTag = Status | 'raised-by-quick-answer' | 'slow-to-notice' | 'kept-up';
+export type AlarmTag = Status | 'slow-to-notice' | 'short-timeout';
 
 export interface AppFacts {
   /** Of its latest order. */
@@ -39,7 +36,6 @@ interface AppRecord {
   meanUs: number | null;
   /** Since its latest order. */
   answers: { readonly tookUs: Micros; readonly isQuick: boolean }[];
-  hasAlarmed: boolean;
 }
 
 const getOrderKey = (app: string | null, timerName: string) => `${app} ${timerName}`;
@@ -49,7 +45,7 @@ export function createAlarmsJudge(report: (outcome: Outcome<AlarmTag>) => void):
   const orders = new Map<string, Order>();
   const ledger = new Ledger(findOrder);
   const records = new Map<string, AppRecord>(
-    APPS.map((app) => [app, { orderCount: 0, meanUs: null, answers: [], hasAlarmed: false }]),
+    APPS.map((app) => [app, { orderCount: 0, meanUs: null, answers: [] }]),
   );
   let facts: AlarmFacts = {
     apps: Object.fromEntries(APPS.map((app) => [app, { timeoutUs: 0, result: null }])),
@@ -62,16 +58,14 @@ export function createAlarmsJudge(report: (outcome: Outcome<AlarmTag>) => void):
   }
 
   function listTags(order: Order): [Status, ...AlarmTag[]] {
-    const { request, answer, crashUs, timeoutUs, hasTimedOut, quickAnswer } = order;
+    const { request, answer, crashUs, timeoutUs, hasTimedOut } = order;
     if (!answer) {
       const isDown =
         crashUs !== undefined || (request?.end?.type === 'dropped' && request.end.reason === 'receiver down');
       return isDown && timeoutUs > FIXED_TIMEOUT_US ? ['error', 'slow-to-notice'] : ['error'];
     }
     if (hasTimedOut) return ['wrong'];
-    const tags: [Status, ...AlarmTag[]] = quickAnswer ? ['right', 'raised-by-quick-answer'] : ['right'];
-    if (Number(getRoundTripUs(order)) >= second && !getRecord(order.app).hasAlarmed) tags.push('kept-up');
-    return tags;
+    return timeoutUs < FIXED_TIMEOUT_US ? ['right', 'short-timeout'] : ['right'];
   }
 
   /** An order ends once its app has stopped waiting, and nothing more can happen to its messages. */
@@ -84,11 +78,7 @@ export function createAlarmsJudge(report: (outcome: Outcome<AlarmTag>) => void):
       orders.delete(key);
       const tags = listTags(order);
       const [status] = tags;
-      if (status === 'wrong') getRecord(app).hasAlarmed = true;
-      else if (status === 'right') {
-        if (Number(roundTripUs) <= USUAL_ROUND_TRIP_US) getRecord(app).hasAlarmed = false;
-        updateApp(app, { result: roundTripUs });
-      }
+      if (status === 'right') updateApp(app, { result: roundTripUs });
       const explain = () => explainOrder(order);
       report({
         id: invoked.op,

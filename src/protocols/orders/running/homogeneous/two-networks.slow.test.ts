@@ -117,16 +117,12 @@ function readOrders(trace: readonly Entry[], app: string) {
           ]),
       ],
     ];
-    const lastChange = baked
-      .slice(0, baked.indexOf(order))
-      .findLast((other) => other.alarm || Number(other.tookUs) <= 400_000);
     const tags = {
       right: !alarm,
       wrong: alarm && answer,
       error: alarm && !answer,
-      'raised-by-quick-answer': !alarm && isRaised,
       'slow-to-notice': (hasCrashed || request.fate === 'receiver down') && timeoutUs > 500_000,
-      'kept-up': !alarm && Number(tookUs) >= 1_000_000 && !lastChange?.alarm,
+      'short-timeout': !alarm && timeoutUs < 500_000,
     };
     return { claims, tags };
   }
@@ -155,7 +151,7 @@ describe('the judge of two networks', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    const rareTags = ['right', 'wrong', 'error', 'raised-by-quick-answer', 'slow-to-notice', 'kept-up'];
+    const rareTags = ['right', 'wrong', 'error', 'slow-to-notice', 'short-timeout'];
     checkOutcomes(runs, rareTags, ({ trace }) => {
       const [office, ferry] = [readOrders(trace, 'office'), readOrders(trace, 'ferry')];
       return ({ id, node, moment: { view, facts } }) => {
@@ -186,4 +182,15 @@ it('says that the margin is crossed exactly where a sudden pause raises a false 
       Number(session.runs[2]?.wrongCount) > 0,
     );
   }
+});
+
+it('notices a crash in the office later after pauses, and soon again after quick answers', () => {
+  const listDetectionsMs = (...script: Script) =>
+    play(18, ...script, 0.9, crash('kitchen'), 6).session.runs.map(({ outcomes }) => {
+      const alarm = outcomes.findLast(({ node, status }) => node === 'office' && status === 'error');
+      return toMs(Number(alarm?.endUs) - Number(alarm?.startUs));
+    });
+  expect(listDetectionsMs()).toEqual([500, 11, 411]);
+  expect(listDetectionsMs(set('pause', 450), 3)[1]).toBeGreaterThan(500);
+  expect(listDetectionsMs(set('pause', 450), 3, set('pause', 0), 14)[1]).toBeLessThan(500);
 });

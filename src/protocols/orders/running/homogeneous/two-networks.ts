@@ -18,7 +18,6 @@ import {
   type AppFacts,
   createAlarmsJudge,
   FIXED_TIMEOUT_US,
-  USUAL_ROUND_TRIP_US,
 } from './alarms-judge';
 import { formatWait } from './explain-order';
 import { APPS, busyApp, kitchen } from './roles';
@@ -26,6 +25,8 @@ import { APPS, busyApp, kitchen } from './roles';
 export const MARGIN_US = 400 * ms;
 
 const FERRY_LINK = ['ferry', 'kitchen'] as const;
+/** The ferry's round trip at the start. */
+const USUAL_ROUND_TRIP_US = 400 * ms;
 const GAP_US = 800 * ms;
 
 const module: ProtocolModule = {
@@ -85,13 +86,13 @@ function drawKitchen(run: SceneRun): Mark[] {
 function describeRoundTrip({ delay = 0, pause = 0 }: SliderValues) {
   const roundTripMs = 2 * delay + pause;
   return {
-    text: `The ferry’s answers take ${formatMs(roundTripMs)}. “Fixed” waits ${formatWait(FIXED_TIMEOUT_US)}.`,
+    text: `The ferry’s answers take ${formatMs(roundTripMs)}. The fixed timeout is ${formatWait(FIXED_TIMEOUT_US)}.`,
     isCrossed: roundTripMs * ms > FIXED_TIMEOUT_US,
   };
 }
 
 const describeMargin = ({ pause = 0 }: SliderValues) => ({
-  text: `“With margin” covers a sudden pause of up to ${formatWait(MARGIN_US)}.`,
+  text: `The extra margin covers a sudden pause of up to ${formatWait(MARGIN_US)}.`,
   isCrossed: pause * ms > MARGIN_US,
 });
 
@@ -121,7 +122,7 @@ export const twoNetworks: RunningSystem<AlarmFacts, AlarmTag> = {
     { label: 'Office', nodes: ['office'] },
     { label: 'Ferry', nodes: ['ferry'] },
   ],
-  statusNames: { right: 'in time', wrong: 'false alarm', error: 'true alarm' },
+  statusNames: { right: 'answered in time', wrong: 'false alarm', error: 'real failure' },
   gapUs: GAP_US,
   recentCount: 4,
   getRequests: () => APPS.map((node) => ({ node, op: { f: 'order', value: 1 } })),
