@@ -72,7 +72,7 @@ export default definePlayground({
       },
       rows: ['adaptive', 'margin'],
       controls: [pause],
-      text: 'Give Sam a pause, and watch who says “Order failed”.',
+      text: 'Give Sam a pause of 150 ms, and watch who says “Order failed”.',
       hint: 'Make “Sam’s pause” longer than before, or set it to 0 ms until the timeouts have shrunk again.',
       needs: [
         { row: 'adaptive', tag: 'wrong', node: 'ferry' },
@@ -81,7 +81,7 @@ export default definePlayground({
       // It waits first, because the step is about the moment at which the pauses begin.
       solution: [0.5, longPause],
       conclusion:
-        'Steady answers had left both apps almost no spare time. “Extra margin” covers a sudden pause of up to 400 ms. Its price is that the office needs that much longer to notice a crash.',
+        'Steady answers had left both apps almost no spare time. “Extra margin” covers sudden pauses, but only up to 400 ms. Its price is that the office needs that much longer to notice a crash.',
     },
     {
       id: 'slower-than-fixed',

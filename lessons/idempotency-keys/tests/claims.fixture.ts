@@ -64,7 +64,14 @@ export default {
         is: [2, 3],
         without: { script: [setWriteTime(880), 3] },
       },
-      { quote: 'its unique index stops repeats', script: [setWriteTime(880)], row: 'transaction', meter: extra, is: [0, 0], without: { row: 'key-last' } },
+      {
+        quote: 'its unique index stops repeats',
+        script: [setWriteTime(880)],
+        row: 'transaction',
+        meter: extra,
+        is: [0, 0],
+        without: { row: 'key-last' },
+      },
       { quote: '“Key last” charged too much', row: 'key-last', meter: extra, is: [200, 200] },
       {
         quote: 'charged once, because it saves both writes or neither',

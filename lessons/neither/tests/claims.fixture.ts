@@ -39,7 +39,12 @@ export default {
         is: [66, 84],
         beats: 'again',
       },
-      { quote: 'about 25 retries repeat a payment that was already charged', row: 'once', meter: paid, is: [17, 33] },
+      {
+        quote: 'about 25 retries repeat a payment that was already charged',
+        row: 'once',
+        meter: paid,
+        is: [17, 33],
+      },
       { quote: 'Its price', row: 'again', meter: paidTwice, is: [7, 19], without: { row: 'once' } },
       {
         quote: 'because it can’t recognise a retry',

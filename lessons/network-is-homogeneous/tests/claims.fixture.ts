@@ -41,7 +41,7 @@ export default {
       { quote: 'Both', script: [setPause(150)], row: 'adaptive', meter: office, isTotal: true, is: [1, 1] },
       { quote: 'Both', script: [setPause(150)], row: 'adaptive', meter: ferry, isTotal: true, is: [1, 1] },
       {
-        quote: 'covers a sudden pause of up to 400 ms',
+        quote: 'covers sudden pauses, but only up to 400 ms',
         script: [setPause(300)],
         row: 'margin',
         meter: { type: 'count', status: 'wrong' },
