@@ -1,30 +1,22 @@
 /** Says what became of an order, from its own tries and the crash that it met. */
 
+import { describeLoss, type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
 import { capitalize, formatDuration } from '#/engine/text';
 import type { StreamParams } from './roles';
 import type { AppStatus, Story } from './story';
 
-interface Flight {
-  readonly sent: EntryOf<'sent'>;
-  end?: EntryOf<'delivered' | 'dropped'>;
-}
-
-export interface Crash {
-  readonly at: Micros;
-  /** The orders whose work it erased, and that were confirmed all the same. */
-  unpaidCount: number;
-}
-
-export interface Try extends Flight {
+export interface Try {
   readonly attempt: number;
-  reply?: Flight;
+  readonly request: LoggedMessage;
+  /** The server may send it long after the request has arrived. */
+  reply?: LoggedMessage;
   keyAt?: Micros;
   /** `nth` counts the order's ledger entries, from 1. */
   work?: { readonly entry: Entry; readonly nth: number };
-  /** It ended this try at the server, before the reply. */
-  crash?: Crash;
+  /** The crash that ended this try at the server, before the reply. */
+  crash?: EntryOf<'crashed'>;
 }
 
 /** `extra`: done more than once. `unpaid`: confirmed, but never done. `mislabelled`: done, but shown as failed. */
@@ -58,7 +50,7 @@ type LaneMark = Explanation['marks'][number];
 const findWork = ({ tries }: TrackedOrder, nth: number) => tries.find(({ work }) => work?.nth === nth);
 
 /** Whether a repeat had to wait for the commit of another try. */
-const hasWaited = ({ end, reply }: Try) => reply?.sent.at !== end?.at;
+const hasWaited = ({ request, reply }: Try) => reply?.sent.at !== request.end?.at;
 
 /** Returns how long the app had a confirmation before the work was done, or else 0. */
 export function getLeadUs(order: TrackedOrder): Micros {
@@ -76,22 +68,21 @@ export function createExplainer(story: Story, { timeoutUs, deduplication, sends 
   const nameTry = (one: Try | undefined) =>
     sends === 'once' ? `the ${nouns.request}` : `try ${one?.attempt}`;
 
-  function describeDrop({ end }: Flight): string | undefined {
-    if (end?.type !== 'dropped') return undefined;
-    if (end.reason === 'receiver down') return `arrived while ${server.name} was down`;
-    return end.reason === 'cut' ? 'hit the cut link' : 'got lost';
+  function describeDrop(message: LoggedMessage): string | undefined {
+    if (message.end?.type !== 'dropped') return undefined;
+    return describeLoss(message) ?? `arrived while ${server.name} was down`;
   }
 
   /** Says why a try got no answer within its timeout. */
   function describeFailure(failed: Try): string {
-    const { sent, reply, crash } = failed;
-    if (describeDrop(failed)) return `${nameTry(failed)} ${describeDrop(failed)}`;
+    const { request, reply, crash } = failed;
+    if (describeDrop(request)) return `${nameTry(failed)} ${describeDrop(request)}`;
     if (crash) return `${server.name} crashed between its two writes`;
     if (!reply || !describeDrop(reply))
       return `the round trip took longer than the timeout of ${formatDuration(timeoutUs)}`;
     const noun = reply.sent.kind === 'confirmation' ? nouns.reply : 'refusal';
     const owner = sends === 'once' ? '' : ` for ${nameTry(failed)}`;
-    const lateness = reply.sent.at - sent.at > timeoutUs ? ' was late and' : '';
+    const lateness = reply.sent.at - request.sent.at > timeoutUs ? ' was late and' : '';
     return `the ${noun}${owner}${lateness} ${describeDrop(reply)}`;
   }
 
@@ -100,7 +91,7 @@ export function createExplainer(story: Story, { timeoutUs, deduplication, sends 
     const [first, second] = [findWork(order, 1), findWork(order, 2)] as [Try, Try];
     if (deduplication === 'never')
       return [describeFailure(first), `${server.name} took each copy for a new ${nouns.order}`];
-    return (first.crash?.at ?? Infinity) <= (second.end?.at ?? 0)
+    return (first.crash?.at ?? Infinity) <= (second.request.end?.at ?? 0)
       ? [describeFailure(first), `${nameTry(second)} found no key`]
       : [`${nameTry(second)} found no key, because ${nameTry(first)} hadn’t saved it yet`];
   }
@@ -111,11 +102,7 @@ export function createExplainer(story: Story, { timeoutUs, deduplication, sends 
     const [first] = tries as [Try];
     if (status === 'timed-out') return [...new Set(tries.map(describeFailure))];
     if (harm === 'extra') return listCausesOfExtra(order);
-    if (harm === 'unpaid') {
-      const count = erased?.crash?.unpaidCount ?? 0;
-      const total = count > 1 ? ` for ${count} pizzas` : '';
-      return [`${nameTry(answered)} found the key, and a crash stopped the charge${total}`];
-    }
+    if (harm === 'unpaid') return [`${nameTry(answered)} found the key, and a crash stopped the charge`];
     if (harm === 'mislabelled') {
       const [posted, refused] = [nameTry(findWork(order, 1)), nameTry(answered)];
       return [
@@ -140,15 +127,19 @@ export function createExplainer(story: Story, { timeoutUs, deduplication, sends 
     return order.tryCount > 1 || status === 'pending' ? [describeFailure(first)] : [];
   }
 
-  /** Returns at most two sentences: the cause, and the result. */
-  function describeOrder(order: TrackedOrder, nowUs: Micros): string {
+  /**
+   * Returns at most two sentences: the cause, and the result.
+   * @param finalWorkCount Higher than the order's, if tries have done the work again since `nowUs`.
+   */
+  function describeOrder(order: TrackedOrder, nowUs: Micros, finalWorkCount = order.workCount): string {
     const { invoked, status, ending, harm, overtaker } = order;
     if (order.blockers)
-      return `${capitalize(client.name)} already had ${order.blockers.length} ${nouns.order}s without an answer, which is its limit. It never sent #${order.number}.`;
+      return `${capitalize(client.name)} already had ${order.blockers.length} ${nouns.order}s without an answer, which is this playground’s limit. It never sent #${order.number}.`;
     const wait = formatDuration((ending?.at ?? nowUs) - invoked.at);
     const conjunction = ending && harm && harm !== 'lost' ? 'but' : 'and';
     const overtaking = overtaker && !harm ? story.describeOvertaking?.(overtaker.number) : undefined;
-    const work = overtaking ?? story.describeWork(order.workCount);
+    const later = finalWorkCount > order.workCount ? 'with later tries, ' : '';
+    const work = overtaking ?? later + story.describeWork(finalWorkCount);
     const result = `${client.name} ${story.statuses[status].verb} after ${wait}, ${conjunction} ${work}`;
     return [listCauses(order).join(', and '), result]
       .flatMap((text) => (text ? `${capitalize(text)}.` : []))
@@ -166,7 +157,7 @@ export function createExplainer(story: Story, { timeoutUs, deduplication, sends 
       if (deduplication !== 'with the work') add('server', keyAt, 'key', 'stored');
     }
     // A repeat that waits for a transaction is recognised at the commit, which has its mark.
-    if (recognised && !hasWaited(recognised)) add('server', recognised.end?.at, 'known', 'plain');
+    if (recognised && !hasWaited(recognised)) add('server', recognised.request.end?.at, 'known', 'plain');
     add('server', erased?.crash?.at, 'crash', 'fault');
     if (story.describeOvertaking && !harm) add('server', overtaker?.at, `#${overtaker?.number}`, 'plain');
     const isFalse = harm === 'mislabelled' || harm === 'unpaid';
@@ -182,13 +173,18 @@ export function createExplainer(story: Story, { timeoutUs, deduplication, sends 
   return function explainOrder(order: TrackedOrder, nowUs: Micros): () => Explanation {
     const text = describeOrder(order, nowUs);
     const marks = listMarks(order, nowUs);
-    const flights = order.tries.flatMap((one) => [one, one.reply ?? []].flat());
+    const messages = order.tries.flatMap(({ request, reply }) => [request, reply]);
     const omitsRepeats = order.tryCount > order.tries.length;
-    return () => ({
-      text,
-      omitsRepeats,
-      marks,
-      entries: flights.flatMap(({ sent, end }) => [sent, end ?? []].flat()),
-    });
+    // A wrong outcome is never replaced, although an app that still repeats the order can add to its harm.
+    const past = order.harm ? { ...order } : undefined;
+    return () => {
+      const hasGrown = past !== undefined && order.workCount > past.workCount;
+      return {
+        text: hasGrown ? describeOrder(past, nowUs, order.workCount) : text,
+        omitsRepeats: omitsRepeats || (hasGrown && order.tryCount > past.tryCount),
+        marks,
+        entries: listEntries(messages),
+      };
+    };
   };
 }

@@ -1,12 +1,11 @@
 /** Follows each order through its tries, and compares what the app shows with what the server has done. */
 
 import { asMessage } from '#/engine/contracts/selectors';
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
 import { shouldRetry } from '../app';
 import {
-  type Crash,
   createExplainer,
   getLeadUs,
   type Harm,
@@ -25,24 +24,23 @@ import {
 import type { Story } from './story';
 
 /**
- * `silent-…`: the app gave up, and the work was done never, once or more often.
+ * `silent-never`, `silent-once`: the app gave up, and the work was done never, or once.
  * `two-silences`: of this order and another on the stage, one is `silent-never` and one `silent-once`.
- * `done-once`: the work was done exactly once so far.
  * `overtaken`: it is right, but a newer order was done first.
  * `early`: its confirmation arrived before its work was done.
- * `two-unpaid`: it is one of at least two orders that one crash has left unpaid.
+ * `found-down`: its first try arrived while the server was down.
+ * `done-before-refusal`: its first try did the work, and the app shows the refusal of a later one.
  * `done-after-refusal`: the work followed the refusal that the app shows.
  */
 export type StreamTag =
   | Status
   | Harm
-  | `silent-${'never' | 'once' | 'twice'}`
+  | `silent-${'never' | 'once'}`
   | 'two-silences'
-  | 'done-once'
   | 'overtaken'
   | 'early'
-  | 'two-unpaid'
-  | 'done-after-refusal';
+  | 'found-down'
+  | `done-${'before' | 'after'}-refusal`;
 
 export interface ShownOrder extends Pick<TrackedOrder, 'number' | 'status' | 'workCount' | 'hasKey'> {
   readonly harm: Harm | null;
@@ -51,22 +49,26 @@ export interface ShownOrder extends Pick<TrackedOrder, 'number' | 'status' | 'wo
 export interface StreamFacts {
   /** The orders with the latest news, by number. */
   readonly shown: readonly ShownOrder[];
-  /** Totals. All count orders, except for `surplus`, which is work beyond an order's first, and `repeats`, which are tries. */
-  readonly counts: Readonly<Record<Harm | 'unknown' | 'surplus' | 'repeats', number>>;
+  /**
+   * Totals. All count orders, except for `surplus`, which is work beyond an order's first, and `repeats`, which are tries.
+   * `unknown`: the app gave up, and all tries have ended. `silentDone`: those of them whose work was done.
+   */
+  readonly counts: Readonly<
+    Record<Harm | 'unknown' | 'silentDone' | 'early' | 'surplus' | 'repeats', number>
+  >;
   /** The orders that the app is repeating now. */
   readonly overdueCount: number;
-  /** The latest confirmations, and how long each took. */
-  readonly waits: readonly { readonly at: Micros; readonly waitUs: Micros }[];
-  /** How long the app waited for each of the latest orders, until an answer came or it gave up. */
-  readonly endedWaitsUs: readonly Micros[];
+  /** How long the latest confirmation took, among the orders since the last change of a fault or a slider. */
+  readonly latestWaitUs: Micros | null;
 }
 
 /** An explanation draws this many first tries, and this many that did the work. */
 const FIRST_TRIES = 3;
 const MAX_WORKS = 4;
 
-const isAtServer = ({ end, reply, crash }: Try) => end?.type === 'delivered' && !reply && !crash;
-const hasEnded = ({ end, reply, crash }: Try) => end?.type === 'dropped' || !!crash || !!reply?.end;
+const isAtServer = ({ request, reply, crash }: Try) => request.end?.type === 'delivered' && !reply && !crash;
+const hasEnded = ({ request, reply, crash }: Try) =>
+  request.end?.type === 'dropped' || !!crash || !!reply?.end;
 
 function findHarm({ status, workCount, tries }: TrackedOrder, { timeoutHarm }: Story): Harm | undefined {
   if (workCount > 1) return 'extra';
@@ -85,17 +87,19 @@ function getStatus({ harm, status, tryCount }: TrackedOrder): Status {
 const isSilent = ({ status, tries }: TrackedOrder) => status === 'timed-out' && tries.every(hasEnded);
 
 function listTags(order: TrackedOrder, shown: readonly TrackedOrder[]): StreamTag[] {
-  const { harm, workCount } = order;
+  const { harm, workCount, status } = order;
+  const [first] = order.tries;
+  const firstEnd = first?.request.end;
   const tags: StreamTag[] = [getStatus(order)];
   if (harm) tags.push(harm);
-  if (order.status === 'timed-out') tags.push(`silent-${(['never', 'once'] as const)[workCount] ?? 'twice'}`);
+  if (status === 'timed-out' && workCount < 2) tags.push(workCount === 0 ? 'silent-never' : 'silent-once');
   if (isSilent(order) && shown.some((other) => isSilent(other) && other.workCount + workCount === 1))
     tags.push('two-silences');
-  if (workCount === 1) tags.push('done-once');
   if (tags[0] === 'right' && order.overtaker) tags.push('overtaken');
   if (getLeadUs(order) > 0) tags.push('early');
-  if (harm === 'unpaid' && (order.erased?.crash?.unpaidCount ?? 0) > 1) tags.push('two-unpaid');
+  if (firstEnd?.type === 'dropped' && firstEnd.reason === 'receiver down') tags.push('found-down');
   if (isDoneAfterRefusal(order)) tags.push('done-after-refusal');
+  else if (status === 'wrong-address' && first?.work) tags.push('done-before-refusal');
   return tags;
 }
 
@@ -110,12 +114,22 @@ export function createStreamJudge(
 ): RunningJudge<StreamFacts> {
   const explainOrder = createExplainer(story, params);
   const orders = new Map<number, TrackedOrder>();
-  const underWay = new Map<string, TryId>();
+  const ledger = new Ledger<TryId>(({ body }) => body as TryId);
   const reportedWrong = new WeakSet<TrackedOrder>();
-  const counts = { extra: 0, lost: 0, unpaid: 0, mislabelled: 0, unknown: 0, surplus: 0, repeats: 0 };
+  const counts = {
+    extra: 0,
+    lost: 0,
+    unpaid: 0,
+    mislabelled: 0,
+    unknown: 0,
+    silentDone: 0,
+    early: 0,
+    surplus: 0,
+    repeats: 0,
+  };
   let shown: readonly TrackedOrder[] = [];
-  let waits: StreamFacts['waits'] = [];
-  let endedWaitsUs: readonly Micros[] = [];
+  let latestWaitUs: Micros | null = null;
+  let lastChangeId = 0;
   let newestDone = { number: 0, at: 0 };
 
   function show(order: TrackedOrder): void {
@@ -147,9 +161,12 @@ export function createStreamJudge(
     if (harm) {
       order.harm = harm;
       counts[harm]++;
-      if (harm === 'unpaid' && order.erased?.crash) order.erased.crash.unpaidCount++;
     }
     if (order.status === 'pending' || !order.tries.every(hasEnded)) return;
+    if (order.status === 'timed-out') {
+      counts.unknown++;
+      if (order.workCount > 0) counts.silentDone++;
+    }
     orders.delete(order.number);
     reportOrder(order, nowUs);
   }
@@ -161,43 +178,36 @@ export function createStreamJudge(
     return [order, found];
   }
 
-  function endWait(order: TrackedOrder, ending: Entry): void {
-    order.ending = ending;
-    endedWaitsUs = [...endedWaitsUs.slice(1 - MAX_PENDING), ending.at - order.invoked.at];
-  }
-
-  function onTry(order: TrackedOrder, sent: EntryOf<'sent'>, attempt: number): void {
+  function onTry(order: TrackedOrder, request: LoggedMessage, attempt: number): void {
     const isKept = (one: Try) =>
       one.attempt <= FIRST_TRIES ||
       !hasEnded(one) ||
       (one.work?.nth ?? Infinity) <= MAX_WORKS ||
       one === order.recognised ||
       one === order.erased;
-    order.tries = [...order.tries.filter(isKept), { sent, attempt }];
+    order.tries = [...order.tries.filter(isKept), { request, attempt }];
     if (order.tryCount++ > 0) counts.repeats++;
     show(order);
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
+  function onSent(message: LoggedMessage): void {
+    const { sent } = message;
     const { kind, body } = asMessage<StreamMessages>(sent);
-    underWay.set(getMessageKey(sent), body);
-    if (kind === 'order') return onTry(orders.get(body.orderNumber) as TrackedOrder, sent, body.attempt);
+    if (kind === 'order') return onTry(orders.get(body.orderNumber) as TrackedOrder, message, body.attempt);
     const [order, one] = find(body);
-    one.reply = { sent };
+    one.reply = message;
     if (body.isRepeat) order.recognised ??= one;
     judge(order, sent.at);
   }
 
-  function onEnded(end: EntryOf<'delivered' | 'dropped'>): void {
-    const [order, one] = find(underWay.get(getMessageKey(end)) as TryId);
-    underWay.delete(getMessageKey(end));
-    (one.reply ?? one).end = end;
+  function onEnded(id: TryId, end: EntryOf<'delivered' | 'dropped'>): void {
+    const [order, one] = find(id);
     if (one.reply && end.type === 'delivered' && order.status === 'pending') {
       order.status = end.kind === 'confirmation' ? 'confirmed' : 'wrong-address';
-      endWait(order, end);
+      order.ending = end;
       order.answered = one;
-      if (order.status === 'confirmed')
-        waits = [...waits.slice(1 - MAX_PENDING), { at: end.at, waitUs: end.at - order.invoked.at }];
+      if (order.status === 'confirmed' && order.invoked.id > lastChangeId)
+        latestWaitUs = end.at - order.invoked.at;
     }
     judge(order, end.at);
   }
@@ -205,6 +215,7 @@ export function createStreamJudge(
   function onWork(entry: EntryOf<'persisted'>): void {
     const [order, one] = find(entry.value as TryId);
     one.work = { entry, nth: ++order.workCount };
+    if (order.workCount === 1 && getLeadUs(order) > 0) counts.early++;
     if (order.workCount > 1) counts.surplus++;
     else if (newestDone.number > order.number) order.overtaker = newestDone;
     else newestDone = { number: order.number, at: entry.at };
@@ -221,8 +232,7 @@ export function createStreamJudge(
     const order = orders.get(Number(entry.name.split(' ').at(-1))) as TrackedOrder;
     if (!shouldRetry(params, order.tryCount)) {
       order.status = 'timed-out';
-      endWait(order, entry);
-      counts.unknown++;
+      order.ending = entry;
       judge(order, entry.at);
     } else if (params.sends === 'until confirmed') {
       // A wrong outcome is final, so it waits while each new try adds to the harm.
@@ -231,14 +241,13 @@ export function createStreamJudge(
     }
   }
 
-  function onServerCrashed(at: Micros): void {
-    const crash: Crash = { at, unpaidCount: 0 };
+  function onServerCrashed(crash: EntryOf<'crashed'>): void {
     for (const order of [...orders.values()]) {
       for (const one of order.tries.filter(isAtServer)) {
         one.crash = crash;
         order.erased ??= one;
       }
-      judge(order, at);
+      judge(order, crash.at);
     }
   }
 
@@ -266,13 +275,18 @@ export function createStreamJudge(
 
   return {
     onEntry(entry: Entry) {
-      if (entry.type === 'invoked') onInvoked(entry);
+      const message = ledger.read(entry);
+      if (message?.end) onEnded(message.subject, message.end);
+      else if (message) onSent(message);
+      else if (entry.type === 'invoked') onInvoked(entry);
       else if (entry.type === 'completed' && entry.outcome === 'failed') onRejected(entry.op, entry.at);
-      else if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
       else if (entry.type === 'persisted') (entry.key === 'ledger' ? onWork : onKey)(entry);
       else if (entry.type === 'timer fired' && entry.node === 'client') onTimeout(entry);
-      else if (entry.type === 'crashed') onServerCrashed(entry.at);
+      else if (entry.type === 'crashed') onServerCrashed(entry);
+      else if (entry.type === 'command' && entry.command.verb !== 'invoke') {
+        lastChangeId = entry.id;
+        latestWaitUs = null;
+      }
     },
     getFacts: () => ({
       shown: shown.map(({ number, status, workCount, hasKey, harm }) => ({
@@ -283,8 +297,7 @@ export function createStreamJudge(
         harm: harm ?? null,
       })),
       counts: { ...counts },
-      waits,
-      endedWaitsUs,
+      latestWaitUs,
       overdueCount: [...orders.values()].filter(
         ({ status, tryCount }) => status === 'pending' && tryCount > 1,
       ).length,

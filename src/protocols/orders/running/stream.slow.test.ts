@@ -1,17 +1,20 @@
-import { group, max, mean, range, sum } from 'd3-array';
+import { group, range, sum } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { createSnapshot } from '#/engine/results/snapshot';
-import { createEndlessSimulation, type KeptOutcome } from '#/engine/running/endless-run';
-import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
-import type { RunningSystem } from '#/engine/running/running-system';
-import type { Change } from '#/engine/running/session';
 import {
-  type Claim,
-  checkClaims,
-  type TracedMessage,
-  traceMessages,
-} from '#/engine/running/trace-oracle.fixture';
-import type { Entry, HistoryEvent, Json, Params } from '#/engine/sim';
+  checkOutcomes,
+  claim,
+  crash,
+  playRuns,
+  REPAIR,
+  replayRun,
+  set,
+} from '#/engine/running/conformance.fixture';
+import type { KeptOutcome } from '#/engine/running/endless-run';
+import { listFinalOutcomes, recordSession } from '#/engine/running/random-play.fixture';
+import type { RunningSystem } from '#/engine/running/running-system';
+import type { Script } from '#/engine/running/session';
+import { type Claim, type TracedMessage, traceMessages } from '#/engine/running/trace-oracle.fixture';
+import type { Entry, Json, Params } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { commentSpec, measureComments } from '../comment-spec';
 import { measureOrders } from '../order-outcomes';
@@ -19,15 +22,12 @@ import type { TryId } from './roles';
 import type { StreamFacts } from './stream-judge';
 import { charges, keyedPayments, labelledComments, pizzas } from './streams';
 
-type Step = Change | number;
-
-const set = (slider: string, value: number): Change => ({ type: 'set', slider, value });
-const CRASH: Change = { type: 'crash', node: 'server' };
+const CRASH = crash('server');
 const REPEATS = { sends: 'until confirmed' };
 const KEYED = { ...REPEATS, deduplication: 'with the work' };
 
 /** `scripts` reach what random play seldom does. A number waits for that many gaps. */
-const STORIES: readonly { system: RunningSystem; designs: Params[]; scripts: Step[][] }[] = [
+const STORIES: readonly { system: RunningSystem; designs: Params[]; scripts: Script[] }[] = [
   {
     system: charges,
     designs: [{}, { timeoutUs: 500_000 }, { sends: 'with retries' }],
@@ -55,26 +55,14 @@ const STORIES: readonly { system: RunningSystem; designs: Params[]; scripts: Ste
   },
 ];
 
-const runs = STORIES.flatMap(({ system, designs, scripts }) => {
-  const rows = designs.map((params) => ({ params }));
-  const scripted = scripts.map((steps) => {
-    const recording = recordSession(system, rows);
-    for (const step of [...steps, { type: 'repair' } as const, 8])
-      if (typeof step === 'number') recording.waitGaps(step);
-      else recording.session.apply(step);
-    return recording;
-  });
-  return [...range(4, 12).map((seed) => playRandomly(system, rows, seed)), ...scripted].flatMap(
-    ({ session, runs: recorded }) =>
-      recorded.map((run, row) => ({
-        ...run,
-        system,
-        design: designs[row] ?? {},
-        facts: session.runs[row]?.getMoment().facts as StreamFacts,
-        nowUs: session.nowUs,
-      })),
-  );
-});
+const runs = STORIES.flatMap(({ system, designs, scripts }) =>
+  playRuns(
+    system,
+    designs.map((params) => ({ params })),
+    10,
+    scripts.map((script) => [...script, REPAIR, 8]),
+  ).map((run) => ({ ...run, system })),
+);
 type Run = (typeof runs)[number];
 
 const toNumber = (id: string) => Number(id.split('/')[1]);
@@ -140,13 +128,12 @@ function createOracle({ trace, system }: Run) {
 
   return (event: number, number: number) => ({
     order: readOrder(number, event),
+    finalWorkCount: readOrder(number, Infinity).works.length,
     orders: [...messages.keys()].map((other) => readOrder(other, event)),
   });
 }
 type Oracle = ReturnType<ReturnType<typeof createOracle>>;
 
-const countUnpaidWith = ({ order, orders }: Oracle) =>
-  orders.filter(({ harm, crash }) => harm === 'unpaid' && crash === order.crash).length;
 const listOvertakers = ({ order, orders }: Oracle) =>
   orders
     .filter(
@@ -166,13 +153,15 @@ function listTags(oracle: Oracle, { shown }: StreamFacts): string[] {
     right: !harm && status === 'confirmed',
     unknown: !harm && tries.length > 0 && !answered,
     [harm ?? '']: harm,
-    [`silent-${['never', 'once', 'twice'][works.length]}`]: status === 'timed-out',
+    'silent-never': status === 'timed-out' && works.length === 0,
+    'silent-once': status === 'timed-out' && works.length === 1,
     'two-silences':
       status === 'timed-out' && works.length < 2 && silences.includes(0) && silences.includes(1),
-    'done-once': works.length === 1,
     overtaken: !harm && status === 'confirmed' && listOvertakers(oracle).length > 0,
     early: leadUs > 0,
-    'two-unpaid': harm === 'unpaid' && countUnpaidWith(oracle) > 1,
+    'found-down': tries[0]?.request.fate === 'receiver down',
+    'done-before-refusal':
+      status === 'wrong-address' && (tries[0]?.work?.id ?? Infinity) < (answered?.reply?.sent.id ?? 0),
     'done-after-refusal': status === 'wrong-address' && (works[0]?.id ?? 0) > (answered?.reply?.sent.id ?? 0),
   };
   return Object.keys(tags).filter((tag) => tags[tag]);
@@ -197,13 +186,9 @@ function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
     Math.sign((getTry(posted)?.work?.id ?? Number.NaN) - (answered?.reply?.sent.id ?? 0));
   const hasEnded = (expected: string) => (wait: string) =>
     status === expected && formatDuration(waitUs) === wait;
-  const claim = (source: string, holds: (...groups: string[]) => unknown): Claim => [
-    new RegExp(source),
-    (...groups) => expect(holds(...groups)).toBeTruthy(),
-  ];
   return [
     claim(
-      'CLIENT already had (\\d) \\w+ without an answer, which is its limit',
+      'CLIENT already had (\\d) \\w+ without an answer, which is this playground’s limit',
       (count) =>
         oracle.orders.filter((other) => other.status === 'pending' && other.tries.length > 0).length ===
         Number(count),
@@ -238,10 +223,7 @@ function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
           crash && [...works, ...keys].some(({ event }) => event === request.end?.event),
       ),
     ),
-    claim(
-      'a crash stopped the charge(?: for (\\d) pizzas)?',
-      (count = '1') => oracle.order.crash && harm === 'unpaid' && countUnpaidWith(oracle) === Number(count),
-    ),
+    claim('a crash stopped the charge', () => oracle.order.crash && harm === 'unpaid'),
     claim(`the unique index made ${TRY} wait for the commit`, (name) => {
       const { request, reply, work } = getTry(name) ?? {};
       return !work && !hasKeyAt(request?.end) && reply?.sent.event === works[0]?.event;
@@ -286,6 +268,10 @@ function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
     claim(`CLIENT (?:gave up|said “not sent”) after ${TIME}`, hasEnded('timed-out')),
     claim(`CLIENT said “refused” after ${TIME}`, hasEnded('wrong-address')),
     claim(', but(?= nora| SERVER has| friends)', () => harm),
+    claim(
+      'with later tries, (?:nora has paid \\$(\\d+)0|SERVER has baked (\\d+) pizzas)',
+      (paid, baked) => works.length < Number(paid ?? baked) && Number(paid ?? baked) <= oracle.finalWorkCount,
+    ),
     claim('nora has paid \\$(\\d+)', (dollars) => Number(dollars) === 10 * works.length),
     claim('SERVER has baked (\\d+) pizzas?', (count) => Number(count) === works.length),
     claim(
@@ -297,34 +283,38 @@ function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
   ];
 }
 
-function checkFacts({ system }: Run, { orders }: Oracle, { moment, endUs }: KeptOutcome): void {
+function checkFacts({ system, trace }: Run, { orders }: Oracle, { moment, endUs }: KeptOutcome): void {
   const facts = moment.facts as StreamFacts;
-  const count = (key: 'harm' | 'status', value: string) =>
-    orders.filter((order) => order[key] === value).length;
+  const count = (harm: string) => orders.filter((order) => order.harm === harm).length;
   const shown = orders.filter((order) => facts.shown.some(({ number }) => number === order.number));
-  const getEnd = ({ answered }: Oracle['order']) => answered?.reply?.end ?? { id: 0, at: 0 };
+  const getEnd = ({ answered }: Oracle['order']) => answered?.reply?.end ?? { id: 0 };
+  const change = trace.findLast(
+    (entry) =>
+      entry.event <= moment.view.index && entry.type === 'command' && entry.command.verb !== 'invoke',
+  );
   const confirmed = orders
-    .filter((order) => order.status === 'confirmed' && getEnd(order).at >= endUs - 6 * system.gapUs)
+    .filter(
+      ({ status, tries }) => status === 'confirmed' && Number(tries[0]?.request.sent.id) > (change?.id ?? 0),
+    )
     .sort((a, b) => getEnd(a).id - getEnd(b).id)
-    .slice(-4);
-  const ended = orders
-    .filter(({ status }) => status !== 'pending')
-    .sort((a, b) => (a.timer?.id ?? 0) - (b.timer?.id ?? 0))
-    .slice(-4);
-  const meanUs = mean(confirmed, ({ waitUs }) => waitUs);
+    .at(-1);
+  const silent = orders.filter(
+    ({ status, tries }) => status === 'timed-out' && !tries.some(({ isOpen }) => isOpen),
+  );
   expect(
     Object.fromEntries(Object.entries(system.gauges).map(([id, { read }]) => [id, read(facts, endUs).value])),
   ).toEqual({
-    doubled: count('harm', 'extra'),
+    doubled: count('extra'),
     surplus: sum(orders, ({ works }) => Math.max(0, works.length - 1)),
-    lost: count('harm', 'lost'),
-    unpaid: count('harm', 'unpaid'),
-    mislabelled: count('harm', 'mislabelled'),
-    unknown: count('status', 'timed-out'),
+    lost: count('lost'),
+    unpaid: count('unpaid'),
+    mislabelled: count('mislabelled'),
+    unknown: silent.length,
+    silentDone: silent.filter(({ works }) => works.length > 0).length,
+    early: orders.filter(({ leadUs }) => leadUs > 0).length,
     repeats: sum(orders, ({ tries }) => Math.max(0, tries.length - 1)),
     overdue: orders.filter(({ status, tries }) => status === 'pending' && tries.length > 1).length,
-    'longest-wait': max(ended, ({ waitUs }) => Math.round(waitUs / 1000)) ?? null,
-    wait: meanUs === undefined ? null : Math.round(meanUs / 1000),
+    wait: confirmed ? Math.round(confirmed.waitUs / 1000) : null,
   });
   expect(
     facts.shown
@@ -337,24 +327,23 @@ function checkFacts({ system }: Run, { orders }: Oracle, { moment, endUs }: Kept
   );
 }
 
-/** Runs the same commands again, with the history that a spec reads. */
-function replay({ system, design, trace, nowUs }: Run) {
-  const history: HistoryEvent[] = [];
-  const simulation = createEndlessSimulation(system, design, { trace: null, history });
-  for (const entry of trace) {
-    if (entry.type !== 'command') continue;
-    while (simulation.index < entry.event - 1) simulation.next();
-    expect(simulation.apply(entry.command, entry.at)).toBeNull();
-  }
-  while ((simulation.nextAt() ?? Infinity) <= nowUs) simulation.next();
-  const state = { view: simulation.view(), history, metrics: null };
-  return createSnapshot(system.scenario, system.module, commentSpec, state, false);
+/** Returns what a judge knows at the end of a run. */
+function readFinalFacts({ system, params, trace }: Run): unknown {
+  const judge = system.createJudge(params, () => {});
+  for (const entry of trace) judge.onEntry(entry);
+  return judge.getFacts();
 }
+
+const normalize = (text: string) =>
+  text
+    .toLowerCase()
+    .replace(/the browser|the app|(the|your) phone/g, 'CLIENT')
+    .replace(/the service|the server|\bsam\b|payments(?!,)/g, 'SERVER');
 
 describe('the judge of a stream of orders', () => {
   it('finds exactly the harm that the specs find in the whole history', () => {
     for (const run of runs) {
-      const snapshot = replay(run);
+      const snapshot = replayRun(run.system, commentSpec, run);
       const { surplus, unfulfilled, extra } = measureOrders(snapshot);
       const isMissing = ({ status }: { status: string }) =>
         status === 'confirmed' || (run.system === pizzas && status === 'timed-out');
@@ -367,47 +356,46 @@ describe('the judge of a stream of orders', () => {
       expect(new Set(wrong.map(({ id }) => toNumber(id)))).toEqual(
         new Set(harmed.map(({ orderNumber }) => orderNumber)),
       );
-      expect(run.facts).toMatchObject({ counts: { surplus: extra }, overdueCount: 0 });
+      expect(readFinalFacts(run)).toMatchObject({ counts: { surplus: extra }, overdueCount: 0 });
       const isSafe =
         run.system === labelledComments
-          ? run.design.savesAnswers
-          : run.design.deduplication === 'with the work';
+          ? run.params.savesAnswers
+          : run.params.deduplication === 'with the work';
       if (isSafe) expect(wrong).toEqual([]);
     }
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    const seen = new Set<string>();
-    const known = new Set([
+    const rareTags = [
       'silent-never',
       'silent-once',
-      'silent-twice',
       'two-silences',
       'overtaken',
       'early',
-      'two-unpaid',
+      'found-down',
+      'done-before-refusal',
       'done-after-refusal',
-    ]);
-    for (const run of runs) {
+    ];
+    checkOutcomes(runs, rareTags, (run) => {
       const readOracle = createOracle(run);
-      for (const outcome of run.outcomes.keys()) {
+      return (outcome) => {
         const oracle = readOracle(outcome.moment.view.index, toNumber(outcome.id));
-        const tags = listTags(oracle, outcome.moment.facts as StreamFacts);
-        expect([outcome.status, ...outcome.listTags()].join()).toBe([tags[0], ...tags].join());
         checkFacts(run, oracle, outcome);
-        const claims = listClaims(oracle, outcome);
-        const text = outcome
-          .explain()
-          .text.toLowerCase()
-          .replace(/the browser|the app|(the|your) phone/g, 'CLIENT')
-          .replace(/the service|the server|\bsam\b|payments(?!,)/g, 'SERVER');
-        checkClaims(text, claims, seen);
-        expect(text.split('. ').length).toBeLessThanOrEqual(2);
-        for (const tag of tags) seen.add(tag);
-        for (const [pattern] of claims) known.add(pattern.source);
+        expect(outcome.explain().text.split('. ').length).toBeLessThanOrEqual(2);
+        const tags = listTags(oracle, outcome.moment.facts as StreamFacts);
+        return { tags, claims: listClaims(oracle, outcome), normalize };
+      };
+    });
+  });
+
+  it('ends with the whole amount, also if Nora was still paying when the harm was reported', () => {
+    for (const run of runs.filter(({ system }) => system === keyedPayments)) {
+      const readOracle = createOracle(run);
+      for (const { id, explain } of listFinalOutcomes(run)) {
+        const { finalWorkCount } = readOracle(0, toNumber(id));
+        if (finalWorkCount > 1) expect(explain().text).toContain(`Nora has paid $${10 * finalWorkCount}.`);
       }
     }
-    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
   });
 });
 
