@@ -1,10 +1,10 @@
 /** Says why a visit to the shop ended as it did. Every fact is from that visit, or from the calls that it met. */
 
 import { extent } from 'd3-array';
+import { listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { Entry, Micros } from '#/engine/sim';
 import { formatCount, formatDuration, formatList } from '#/engine/text';
-import { listEntries } from './message-log';
 import { type Arrival, BREAKER, type BreakerFacts, type Call, THREADS, type Visit } from './visit';
 
 type LaneMark = Explanation['marks'][number];

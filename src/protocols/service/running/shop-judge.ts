@@ -1,12 +1,12 @@
 /** Judges a shop that keeps running: how each visit ends, and whose card is charged without a confirmation. */
 
 import { asMessage } from '#/engine/contracts/selectors';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Params } from '#/engine/sim';
 import { second } from '#/engine/units';
 import type { ServiceMessages } from '../types';
 import { explainVisit } from './explain-visit';
-import { createMessageLog } from './message-log';
 import { type BreakerFacts, type Call, type Ending, THREADS, type Visit } from './visit';
 
 /** A visit and all its messages have ended by then. */
@@ -48,7 +48,7 @@ export function createShopJudge(
   report: (outcome: Outcome<ShopTag>) => void,
 ): RunningJudge<ShopFacts> {
   const visits = new Map<string, Visit>();
-  const logMessage = createMessageLog();
+  const ledger = new Ledger(() => null);
   const threads: (Call | null)[] = Array.from({ length: THREADS }, () => null);
   let facts: ShopFacts = { threads: threads.map(Boolean), endings: {}, unconfirmedCount: 0 };
   let breaker = CLOSED;
@@ -109,11 +109,11 @@ export function createShopJudge(
     });
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
+  function onSent(message: LoggedMessage): void {
+    const { sent } = message;
     const { kind, body } = asMessage<ServiceMessages>(sent);
     if (kind === 'score') return;
     const visit = visits.get(body.call) as Visit;
-    const message = logMessage(sent);
     if (kind === 'lookup') {
       const isProbe = breaker.mode === 'half-open';
       visit.call = { startUs: sent.at, messages: [message], end: null, work: 'none', workEnd: null, isProbe };
@@ -129,8 +129,7 @@ export function createShopJudge(
     }
   }
 
-  function onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {
-    const message = logMessage(end);
+  function onMessageEnd(message: LoggedMessage, end: EntryOf<'delivered' | 'dropped'>): void {
     const { kind, body } = asMessage<ServiceMessages>(message.sent);
     if (end.type === 'dropped' && kind === 'request') setEnding(end.from, 'silence');
     if (end.type === 'dropped' || kind === 'score') return;
@@ -169,8 +168,9 @@ export function createShopJudge(
 
   return {
     onEntry(entry) {
-      if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onMessageEnd(entry);
+      const message = ledger.read(entry);
+      if (message?.end) onMessageEnd(message, message.end);
+      else if (message) onSent(message);
       else if (entry.type === 'invoked') onInvoked(entry);
       else if (entry.type === 'crashed') onCrashed(entry);
       else if (entry.type === 'restarted') isPaymentsRunning ||= entry.node === 'payments';

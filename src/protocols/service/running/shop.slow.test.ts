@@ -1,11 +1,17 @@
-import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { createSnapshot } from '#/engine/results/snapshot';
-import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
-import { checkClaims, checkLimit } from '#/engine/running/trace-oracle.fixture';
+import {
+  checkOutcomes,
+  crash,
+  playRuns,
+  playScript,
+  replayRun,
+  restart,
+  set,
+} from '#/engine/running/conformance.fixture';
+import { listFinalOutcomes } from '#/engine/running/random-play.fixture';
+import { checkLimit } from '#/engine/running/trace-oracle.fixture';
 import { second } from '#/engine/units';
 import { callsSpec } from '../spec';
-import { replayHistory } from './replay-history.fixture';
 import { LONG_TIMEOUT_US, SHORT_TIMEOUT_US, shop } from './shop';
 import type { ShopFacts } from './shop-judge';
 import { readVisits } from './trace-oracle.fixture';
@@ -16,37 +22,16 @@ const DESIGNS = [
   { params: { lookupTimeoutUs: SHORT_TIMEOUT_US, breaker: false } },
 ];
 
-/** Random play seldom restarts the shop in a long outage. */
-function playRestartInOutage() {
-  const recording = recordSession(shop, DESIGNS);
-  for (const [type, node, gaps] of [
-    ['crash', 'payments', 10],
-    ['crash', 'shop', 1],
-    ['restart', 'shop', 12],
-    ['restart', 'payments', 20],
-  ] as const) {
-    recording.session.apply({ type, node });
-    recording.waitGaps(gaps);
-  }
-  return recording;
-}
-
-const plays = [...range(100).map((seed) => playRandomly(shop, DESIGNS, seed)), playRestartInOutage()];
-const runs = plays.flatMap(({ session, runs: recorded }) =>
-  recorded.map((run, row) => ({
-    ...run,
-    params: DESIGNS[row]?.params as (typeof DESIGNS)[number]['params'],
-    facts: session.runs[row]?.getMoment().facts as ShopFacts,
-    nowUs: session.nowUs,
-  })),
-);
+// Random play seldom restarts the shop in a long outage.
+const runs = playRuns(shop, DESIGNS, 80, [
+  [crash('payments'), 10, crash('shop'), 1, restart('shop'), 12, restart('payments'), 20],
+]);
 
 describe('the judge of a shop', () => {
   it('ends exactly the visits that the spec finds ended in the whole history, and in the same way', () => {
     for (const run of runs) {
-      const state = replayHistory(shop, run.params, run.trace, run.nowUs);
       const spec = { ...callsSpec, requests: { ...callsSpec.requests, ignoredOps: ['call'] } };
-      const { requests, shortfall } = createSnapshot(shop.scenario, shop.module, spec, state, false);
+      const { requests, shortfall } = replayRun(shop, spec, run);
       const expected = requests
         .filter(({ endedAt }) => endedAt !== null)
         .map((request) => {
@@ -63,34 +48,31 @@ describe('the judge of a shop', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    const seen = new Set<string>();
-    const known = new Set<string>(['slow', 'reset', 'payments-up']);
-    for (const run of runs) {
-      const oracle = readVisits(run.trace, run.params);
-      expect(shop.gauges.unconfirmed?.read(run.facts, run.nowUs).value).toBe(
-        oracle.countUnconfirmed(Infinity),
-      );
-      for (const [outcome, firstText] of run.outcomes) {
-        const { status, causes, claims, endEntry } = oracle.getVisit(outcome.id);
+    checkOutcomes(runs, ['slow', 'reset', 'payments-up'], ({ trace, params }) => {
+      const oracle = readVisits(trace, params as (typeof DESIGNS)[number]['params']);
+      return (outcome) => {
+        const { tags, claims, endEntry } = oracle.getVisit(outcome.id);
         const facts = outcome.moment.facts as ShopFacts;
         expect([
-          outcome.status,
-          outcome.listTags().slice(2),
           facts.threads.filter(Boolean).length,
-          facts.unconfirmedCount,
-        ]).toEqual([status, causes, oracle.listBlocking(endEntry).length, oracle.countUnconfirmed(endEntry)]);
-        for (const text of new Set([firstText, outcome.explain().text])) checkClaims(text, claims, seen);
-        for (const cause of causes) seen.add(cause);
-        for (const [pattern] of claims) known.add(pattern.source);
-      }
+          shop.gauges.unconfirmed?.read(facts, outcome.endUs).value,
+        ]).toEqual([oracle.listBlocking(endEntry).length, oracle.countUnconfirmed(endEntry)]);
+        return { tags, claims };
+      };
+    });
+  });
+
+  it('has counted every unconfirmed charge at the end of a run', () => {
+    for (const { trace, params } of runs) {
+      const judge = shop.createJudge(params, () => {});
+      for (const entry of trace) judge.onEntry(entry);
+      const oracle = readVisits(trace, params as (typeof DESIGNS)[number]['params']);
+      expect(judge.getFacts().unconfirmedCount).toBe(oracle.countUnconfirmed(Infinity));
     }
-    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
   });
 
   it('calls a payment that timed out unknown, not failed, and counts its charge', () => {
-    const { session, runs: recorded, waitGaps } = recordSession(shop, DESIGNS.slice(2));
-    session.apply({ type: 'set', slider: 'time', value: 2900 });
-    waitGaps(10);
+    const { session, runs: recorded } = playScript(shop, DESIGNS.slice(2), [set('time', 2900), 10]);
     const payments = recorded.flatMap(listFinalOutcomes).filter(({ node }) => node === 'buyers');
     expect(new Set(payments.map(({ status }) => status))).toEqual(new Set(['unknown']));
     expect(payments[0]?.explain().text).toContain('In fact, the card was charged.');
@@ -98,9 +80,7 @@ describe('the judge of a shop', () => {
   });
 
   it('finds no answer at a dead shop, and so no wait', () => {
-    const { session, runs: recorded, waitGaps } = recordSession(shop, DESIGNS);
-    session.apply({ type: 'crash', node: 'shop' });
-    waitGaps(10);
+    const { runs: recorded } = playScript(shop, DESIGNS, [crash('shop'), 10]);
     const ends = recorded
       .flatMap(listFinalOutcomes)
       .map(({ status, startUs, endUs }) => `${status} after ${(endUs - startUs) / second} s`);

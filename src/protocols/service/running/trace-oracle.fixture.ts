@@ -278,7 +278,8 @@ export function readVisits(trace: readonly Entry[], params: { lookupTimeoutUs: n
       'payments-up': reason === 'open' && isPaymentsUp(arrivalId),
     }).flatMap(([tag, isTrue]) => (isTrue ? tag : []));
     const failure = isPayment && (lookup || !reason) ? 'unknown' : 'error';
-    return { status: reason === 'answer' ? 'right' : failure, causes, claims, endEntry: Number(end?.id) };
+    const tags = [reason === 'answer' ? 'right' : failure, reason ?? 'silence', ...causes];
+    return { tags, claims, endEntry: Number(end?.id) };
   }
 
   return { getVisit, listBlocking, countUnconfirmed };

@@ -1,9 +1,9 @@
 /** What the judge of a shop keeps of one visit. */
 
 import type { Breaker } from '#/engine/policies/breaker';
+import type { LoggedMessage } from '#/engine/running/ledger';
 import type { Entry, Micros } from '#/engine/sim';
 import type { ServiceMessages } from '../types';
-import type { LoggedMessage } from './message-log';
 
 export const THREADS = 4;
 /** A breaker opens once `failures` of the last `window` calls have timed out. */

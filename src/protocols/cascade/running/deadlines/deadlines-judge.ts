@@ -1,9 +1,9 @@
 /** Judges a database whose users leave after a while: who gets an answer in time, and which work is wasted. */
 
 import { asMessage } from '#/engine/contracts/selectors';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros, Params } from '#/engine/sim';
-import { createMessageLog } from '../../../service/running/message-log';
 import { TIMEOUT_TIMER, WORK_TIMER } from '../../calls';
 import type { CascadeMessages } from '../../types';
 import { explainQuery } from './explain-query';
@@ -55,7 +55,7 @@ export function createDeadlinesJudge(
   report: (outcome: Outcome<DeadlinesTag>) => void,
 ): RunningJudge<DeadlinesFacts> {
   const marginUs = params.propagatesDeadline ? Number(params.minRemainingUs) : null;
-  const logMessage = createMessageLog();
+  const ledger = new Ledger(() => null);
   const queries = new Map<number, Query>();
   let held: Query[] = [];
   let invokedId = '';
@@ -85,8 +85,8 @@ export function createDeadlinesJudge(
     query.turn = { atUs, workUs: work.us, workSinceUs: work.sinceUs };
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
-    const message = logMessage(sent);
+  function onSent(message: LoggedMessage): void {
+    const { sent } = message;
     const {
       kind,
       body: { call },
@@ -98,7 +98,6 @@ export function createDeadlinesJudge(
         call,
         request: message,
         turn: null,
-        reply: null,
         crash: null,
         leftUs: null,
       });
@@ -114,8 +113,8 @@ export function createDeadlinesJudge(
     takeTurn(query, sent.at);
   }
 
-  function onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {
-    const { kind, body } = asMessage<CascadeMessages>(logMessage(end).sent);
+  function onMessageEnd(message: LoggedMessage, end: EntryOf<'delivered' | 'dropped'>): void {
+    const { kind, body } = asMessage<CascadeMessages>(message.sent);
     const query = queries.get(body.call) as Query;
     if (end.type === 'dropped') return;
     if (kind === 'request') held.push(query);
@@ -131,8 +130,9 @@ export function createDeadlinesJudge(
 
   return {
     onEntry(entry) {
-      if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onMessageEnd(entry);
+      const message = ledger.read(entry);
+      if (message?.end) onMessageEnd(message, message.end);
+      else if (message) onSent(message);
       else if (entry.type === 'invoked') invokedId = entry.op;
       else if (entry.type === 'timer set' && entry.name.startsWith(WORK_TIMER))
         takeTurn(held[0] as Query, entry.at);

@@ -1,14 +1,15 @@
 import { cross, group, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import { createSnapshot } from '#/engine/results/snapshot';
-import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
+import { checkOutcomes, playRuns, playScript, replayRun, set } from '#/engine/running/conformance.fixture';
+import { listFinalOutcomes } from '#/engine/running/random-play.fixture';
 import {
   type Claim,
   checkClaims,
   type TracedMessage,
   traceMessages,
 } from '#/engine/running/trace-oracle.fixture';
-import type { Entry, HistoryEvent } from '#/engine/sim';
+import type { Entry, HistoryEvent, Params } from '#/engine/sim';
 import { ms, second } from '#/engine/units';
 import { goodputSpec } from '../../spec';
 import { deadlines } from './deadlines';
@@ -22,29 +23,9 @@ const DESIGNS = [
 ];
 const MS = '([\\d,]+) ms';
 
-/** Holds each setting for 25 gaps. */
-function playSettings(...settings: Record<string, number>[]) {
-  const recording = recordSession(deadlines, DESIGNS);
-  for (const values of settings) {
-    for (const [slider, value] of Object.entries(values))
-      recording.session.apply({ type: 'set', slider, value });
-    recording.waitGaps(25);
-  }
-  return recording;
-}
-
-const runs = cross(
-  [
-    ...range(40).map((seed) => playRandomly(deadlines, DESIGNS, seed)),
-    playSettings({ work: 400 }, { work: 200 }, { work: 100 }),
-  ],
-  DESIGNS.entries(),
-  ({ session, runs: recorded }, [row, { params }]) => ({
-    ...(recorded[row] ?? expect.unreachable()),
-    params,
-    view: session.runs[row]?.getMoment().view ?? expect.unreachable(),
-  }),
-);
+const runs = playRuns(deadlines, DESIGNS, 40, [
+  [set('work', 400), 25, set('work', 200), 25, set('work', 100), 25],
+]);
 
 const getTravelUs = (message?: TracedMessage) => Number(message?.end?.at) - Number(message?.sent.at);
 const expectMs = (text: string, us: number) =>
@@ -100,7 +81,7 @@ function listClaims(
   queries: Queries,
   query: Queries[number],
   events: readonly number[],
-  params: (typeof DESIGNS)[number]['params'],
+  params: Params,
 ): Claim[] {
   const { request, reply, arrival, isAnswered, isFull, crash, left, waitUs, workUs, travelUs } = query;
   const listPlaces = () =>
@@ -132,13 +113,13 @@ function listClaims(
         `After ${MS} in the queue, (?:the query’s deadline had passed|the query had at most ${MS} left), so the database skipped it. Its work would have taken ${MS}`,
       ),
       (wait, margin = '0', work = '') => {
-        expect([reply?.sent.kind, isFull, second - waitUs <= params.minRemainingUs]).toEqual([
+        expect([reply?.sent.kind, isFull, second - waitUs <= Number(params.minRemainingUs)]).toEqual([
           'rejection',
           false,
           true,
         ]);
         expectMs(wait, waitUs);
-        expectMs(margin, params.minRemainingUs);
+        expectMs(margin, Number(params.minRemainingUs));
         expectMs(work, workUs);
       },
     ],
@@ -203,7 +184,7 @@ describe('the judge of a database', () => {
         if (entry.type === 'late') return [{ ...entry, type: 'completed' }];
         return entry.type === 'invoked' ? [entry] : [];
       });
-      const state = { view: run.view, history, metrics: null };
+      const state = { view: replayRun(deadlines, goodputSpec, run).view, history, metrics: null };
       const { requests, shortfall } = createSnapshot(
         deadlines.scenario,
         deadlines.module,
@@ -230,11 +211,9 @@ describe('the judge of a database', () => {
   });
 
   it('says only what the raw trace shows, in its tags, numbers, queue and sentences', () => {
-    const seen = new Set<string>();
-    const known = new Set(['late', 'backlog', 'travel', 'had time']);
-    for (const { trace, outcomes, params, view } of runs) {
+    checkOutcomes(runs, ['late', 'backlog', 'travel', 'had time'], ({ trace, outcomes, params }) => {
       const queries = readQueries(trace);
-      for (const [outcome, firstText] of outcomes) {
+      return (outcome) => {
         const query =
           queries.find(({ request }) => request?.sent.at === outcome.startUs) ?? expect.unreachable();
         const { index } = outcome.moment.view;
@@ -242,32 +221,35 @@ describe('the judge of a database', () => {
         const hasHappened = (entry?: Entry) => Number(entry?.event) <= index;
         const replied = queries.filter(({ reply }) => hasHappened(reply?.sent));
         expect({
-          tags: outcome.listTags().slice(1),
           held: facts.held,
           wasted: deadlines.gauges.wasted?.read(facts, outcome.endUs).value,
           skipped: deadlines.gauges.skipped?.read(facts, outcome.endUs).value,
         }).toEqual({
-          tags: listCauses(query),
           held: listHeld(queries, index).map(({ call, left }) => ({ call, hasLeft: hasHappened(left) })),
           wasted: replied.filter(({ isAnswered, left }) => isAnswered && hasHappened(left)).length,
           skipped: replied.filter(({ isAnswered, isFull }) => !isAnswered && !isFull).length,
         });
         const gapEnd = trace.findLast(({ at }) => at <= outcome.endUs + deadlines.gapUs);
-        checkClaims(firstText, listClaims(queries, query, [index, Number(gapEnd?.event)], params), seen);
-        const claims = listClaims(queries, query, [view.index, view.index], params);
-        checkClaims(outcome.explain().text, claims, seen);
-        for (const tag of outcome.listTags()) seen.add(tag);
-        for (const [pattern] of claims) known.add(pattern.source);
-      }
-    }
-    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
+        const lastEvent = Number(trace.at(-1)?.event);
+        // A text can change, so the first and the last must each be true of their own moment.
+        const first = listClaims(queries, query, [index, Number(gapEnd?.event)], params);
+        checkClaims(String(outcomes.get(outcome)), first, new Set());
+        checkClaims(
+          outcome.explain().text,
+          listClaims(queries, query, [lastEvent, lastEvent], params),
+          new Set(),
+        );
+        const status = query.isAnswered ? 'right' : 'error';
+        return { tags: [query.left ? 'unknown' : status, ...listCauses(query)], claims: first };
+      };
+    });
   });
 });
 
 it.each(cross([100, 200, 250, 350, 400, 600], [60, 210]))(
   'names its limits at %i ms of work and %i ms of delay',
   (work, delay) => {
-    const { session } = playSettings({ work, delay });
+    const { session } = playScript(deadlines, DESIGNS, [set('work', work), set('delay', delay), 25]);
     const [plain, , margin] = session.runs.map((run) => run.getMoment().facts as DeadlinesFacts);
     const isCrossed = (slider: string) =>
       deadlines.sliders[slider]?.describeLimit?.({ work, delay }).isCrossed;

@@ -1,10 +1,10 @@
 /** Says where the time of one user's request went, and what the database did with it. */
 
+import { type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { Micros } from '#/engine/sim';
 import { formatNumber } from '#/engine/text';
 import { ms } from '#/engine/units';
-import { type LoggedMessage, listEntries } from '../../../service/running/message-log';
 import { getTravelUs, getWaitUs, PATIENCE_US, QUEUE_CAPACITY, type Query } from './query';
 
 type LaneMark = Explanation['marks'][number];

@@ -1,8 +1,8 @@
 /** What the judge of a database keeps of one user's request. */
 
+import type { LoggedMessage } from '#/engine/running/ledger';
 import type { Entry, Micros } from '#/engine/sim';
 import { ms, second } from '#/engine/units';
-import type { LoggedMessage } from '../../../service/running/message-log';
 
 /** One user comes per gap. */
 export const GAP_US = 200 * ms;
@@ -18,7 +18,7 @@ export interface Query {
   readonly request: LoggedMessage;
   /** When it reached the head of the queue, and how long a request's work took then, and since when. */
   turn: { readonly atUs: Micros; readonly workUs: Micros; readonly workSinceUs: Micros } | null;
-  reply: LoggedMessage | null;
+  reply?: LoggedMessage;
   /** The crash of the database that erased it. */
   crash: Entry | null;
   /** When its user gave up. */
@@ -28,5 +28,5 @@ export interface Query {
 /** Returns how long a request that has had its turn waited in the queue. */
 export const getWaitUs = ({ turn, request }: Query): Micros => Number(turn?.atUs) - Number(request.end?.at);
 
-export const getTravelUs = (message: LoggedMessage | null): Micros =>
+export const getTravelUs = (message: LoggedMessage | undefined): Micros =>
   Number(message?.end?.at) - Number(message?.sent.at);

@@ -1,11 +1,11 @@
 /** Says what happened to the phones and their service in one second. */
 
 import { extent, greatest, rollups } from 'd3-array';
+import { type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { Micros } from '#/engine/sim';
 import { formatCount, formatDuration } from '#/engine/text';
 import { MAX_SILENCE_US } from '../../live-scores';
-import { type LoggedMessage, listEntries } from '../message-log';
 import {
   type Call,
   hasArrived,

@@ -2,12 +2,12 @@
 
 import { range } from 'd3-array';
 import { asMessage } from '#/engine/contracts/selectors';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { EntryOf, Micros, Params } from '#/engine/sim';
 import { second } from '#/engine/units';
 import { getCallId } from '../../live-scores';
 import type { ServiceMessages } from '../../types';
-import { createMessageLog } from '../message-log';
 import { explainPeriod } from './explain-period';
 import {
   type Call,
@@ -76,7 +76,7 @@ export function createHerdJudge(
   params: Params,
   report: (outcome: Outcome<HerdTag>) => void,
 ): RunningJudge<HerdFacts> {
-  const logMessage = createMessageLog();
+  const ledger = new Ledger(() => null);
   const phones = new Map(range(PHONE_COUNT).map((i): [string, Phone] => [getCallId(i), { mode: 'online' }]));
   const latestCalls = new Map<string, Call>();
   let lastAnswered: Call | undefined;
@@ -127,14 +127,14 @@ export function createHerdJudge(
     });
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
-    const message = logMessage(sent);
+  function onSent(message: LoggedMessage): void {
+    const { sent } = message;
     const { kind, body } = asMessage<ServiceMessages>(sent);
     if (kind === 'score') return;
     if (kind === 'request') {
       const phone = phones.get(body.call);
       const wait = phone?.mode === 'waiting' ? phone.wait : null;
-      const call = { request: message, isRetry: body.attempt > 1, wait, reply: null };
+      const call = { request: message, isRetry: body.attempt > 1, wait };
       latestCalls.set(body.call, call);
       facts = { ...facts, callCount: facts.callCount + 1 };
       setPhone(body.call, { mode: 'calling', call }, sent.at);
@@ -151,8 +151,7 @@ export function createHerdJudge(
     addCalls('rejected', 1);
   }
 
-  function onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {
-    const message = logMessage(end);
+  function onMessageEnd(message: LoggedMessage, end: EntryOf<'delivered' | 'dropped'>): void {
     const { kind, body } = asMessage<ServiceMessages>(message.sent);
     if (kind === 'score' && body.number !== RESET_NUMBER) period?.scores.push(message);
     if (kind === 'answer' && end.type === 'delivered') {
@@ -175,8 +174,9 @@ export function createHerdJudge(
 
   return {
     onEntry(entry) {
-      if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onMessageEnd(entry);
+      const message = ledger.read(entry);
+      if (message?.end) onMessageEnd(message, message.end);
+      else if (message) onSent(message);
       else if (entry.type === 'timer set') onTimerSet(entry);
       else if (entry.type === 'crashed') {
         crashUs = entry.at;

@@ -1,19 +1,27 @@
-import { cross, extent, group, max, range } from 'd3-array';
+import { extent, group, max } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { createSnapshot } from '#/engine/results/snapshot';
+import {
+  checkOutcomes,
+  crash,
+  cut,
+  heal,
+  playRuns,
+  playScript,
+  replayRun,
+  restart,
+  set,
+} from '#/engine/running/conformance.fixture';
 import type { KeptOutcome } from '#/engine/running/endless-run';
-import { playRandomly, recordSession } from '#/engine/running/random-play.fixture';
+import type { Script } from '#/engine/running/session';
 import {
   type Claim,
-  checkClaims,
   parseMs,
   type TracedMessage,
   traceMessages,
 } from '#/engine/running/trace-oracle.fixture';
-import type { Entry, HistoryEvent } from '#/engine/sim';
+import type { Entry } from '#/engine/sim';
 import { second } from '#/engine/units';
 import { liveScoresSpec } from '../../live-scores-spec';
-import { replayHistory } from '../replay-history.fixture';
 import { herd } from './herd';
 import type { HerdFacts } from './herd-judge';
 
@@ -24,32 +32,13 @@ const DESIGNS = [
 ];
 const TIME = '([\\d.]+\\sm?s)';
 
-function playOutage(seconds: number, settings: Record<string, number> = {}) {
-  const recording = recordSession(herd, DESIGNS);
-  for (const [slider, value] of Object.entries(settings))
-    recording.session.apply({ type: 'set', slider, value });
-  recording.session.apply({ type: 'crash', node: 'service' });
-  recording.waitGaps(seconds);
-  recording.session.apply({ type: 'restart', node: 'service' });
-  recording.waitGaps(24);
-  return recording;
-}
+const crashFor = (seconds: number): Script => [crash('service'), seconds, restart('service'), 24];
 
-function playCut(seconds: number) {
-  const recording = recordSession(herd, DESIGNS);
-  recording.session.apply({ type: 'cut', link: 'phones-service' });
-  recording.waitGaps(seconds);
-  recording.session.apply({ type: 'heal', link: 'phones-service' });
-  recording.waitGaps(24);
-  return recording;
-}
-
-const plays = [
-  ...range(20).map((seed) => playRandomly(herd, DESIGNS, seed)),
-  playCut(2),
-  playOutage(6),
-  playOutage(0, { cap: 500 }),
-];
+const runs = playRuns(herd, DESIGNS, 20, [
+  [cut('phones-service'), 2, heal('phones-service'), 24],
+  crashFor(6),
+  [set('cap', 500), ...crashFor(0)],
+]);
 
 const getBody = ({ sent }: TracedMessage) => sent.body as { call: string; attempt: number; number: number };
 /** Texts round to a tenth of a second. */
@@ -235,33 +224,31 @@ function rebuildSecond(read: ReturnType<typeof readTrace>, { id }: KeptOutcome) 
 describe('the judge of a herd', () => {
   it('counts the calls, rejections and offline phones that the spec finds in the whole history', () => {
     const spec = { ...liveScoresSpec, requests: { ...liveScoresSpec.requests, ignoredOps: ['watch'] } };
-    for (const [{ session, runs }, [row, { params }]] of cross(plays, DESIGNS.entries())) {
-      const state = replayHistory(herd, params, runs[row]?.trace ?? [], session.nowUs);
-      const facts = session.runs[row]?.getMoment().facts as HerdFacts;
-      expect(spec.measure(createSnapshot(herd.scenario, herd.module, spec, state, false))).toMatchObject({
+    for (const run of runs) {
+      const snapshot = replayRun(herd, spec, run);
+      const judge = herd.createJudge(run.params, () => {});
+      for (const entry of run.trace) judge.onEntry(entry);
+      const facts = judge.getFacts();
+      expect(spec.measure(snapshot)).toMatchObject({
         calls: facts.callCount,
         callsWithoutRoom: facts.rejectedCount,
         offline: facts.phones.filter((mode) => mode !== 'online').length,
       });
-      const isRejection = (event: HistoryEvent) =>
-        event.type === 'recorded' && event.record.kind === 'effect' && event.record.name === 'no room';
-      const outcomes = [...(runs[row]?.outcomes.keys() ?? [])];
+      const outcomes = [...run.outcomes.keys()];
       const isFlooded = ({ startUs, endUs }: KeptOutcome) =>
-        state.history.some((event) => isRejection(event) && event.at > startUs && event.at <= endUs);
+        snapshot.effects.some(({ name, at }) => name === 'no room' && at > startUs && at <= endUs);
       expect(outcomes.map(({ status }) => status === 'wrong')).toEqual(outcomes.map(isFlooded));
     }
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    const seen = new Set<string>();
-    const known = new Set(['no crash', 'low cap', 'was flooded', 'calm return']);
-    for (const { trace, outcomes } of plays.flatMap(({ runs }) => runs)) {
+    checkOutcomes(runs, ['no crash', 'low cap', 'was flooded', 'calm return'], ({ trace, outcomes }) => {
       const read = readTrace(trace);
-      for (const [outcome, text] of outcomes) {
+      return (outcome) => {
         const { claims, tags, numbers } = rebuildSecond(read, outcome);
         const facts = outcome.moment.facts as HerdFacts;
         const readGauge = (id: string) => herd.gauges[id]?.read(facts, outcome.endUs).value;
-        expect([outcome.status, outcome.listTags(), outcome.explain().text]).toEqual([tags[0], tags, text]);
+        expect(outcome.explain().text).toBe(outcomes.get(outcome));
         expect({
           bar: facts.chart.at(-2),
           offline: facts.phones.filter((mode) => mode !== 'online').length,
@@ -271,19 +258,16 @@ describe('the judge of a herd', () => {
           calls: readGauge('calls'),
           rejected: readGauge('rejected'),
         }).toEqual(numbers);
-        checkClaims(text, claims, seen);
-        for (const tag of tags) seen.add(tag);
-        for (const [pattern] of claims) known.add(pattern.source);
-      }
-    }
-    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
+        return { tags, claims };
+      };
+    });
   });
 });
 
 it.each([0, 1, 3, 6, 12])(
   'rejects fewer calls with jitter than without, after an outage of %i s',
   (seconds) => {
-    const counts = playOutage(seconds).session.runs.map(
+    const counts = playScript(herd, DESIGNS, crashFor(seconds)).session.runs.map(
       (run) => (run.getMoment().facts as HerdFacts).rejectedCount,
     );
     expect(counts.slice(0, 2)).toEqual([30, 30]);

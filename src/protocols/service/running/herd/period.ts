@@ -1,7 +1,7 @@
 /** What the judge of a herd of phones keeps of one second. */
 
+import type { LoggedMessage } from '#/engine/running/ledger';
 import type { Micros } from '#/engine/sim';
-import type { LoggedMessage } from '../message-log';
 
 export const PHONE_COUNT = 20;
 /** How many calls the service holds, with the one in progress. */
@@ -22,7 +22,7 @@ export interface Call {
   readonly isRetry: boolean;
   /** What came before it. Null if the phone called at once. */
   readonly wait: Wait | null;
-  reply: LoggedMessage | null;
+  reply?: LoggedMessage;
 }
 
 export type Phone =

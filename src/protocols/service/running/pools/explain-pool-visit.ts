@@ -1,9 +1,9 @@
 /** Says why an order or a request for reviews ended as it did, from its own messages and the workers that it met. */
 
+import { listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { Entry, Micros } from '#/engine/sim';
 import { formatDuration, formatList } from '#/engine/text';
-import { listEntries } from '../message-log';
 import { findLoss, type PoolEnding, type PoolVisit, selectPool } from './pool-visit';
 
 type LaneMark = Explanation['marks'][number];

@@ -1,7 +1,7 @@
 /** What the judge of a shop's worker pools keeps of one visit. */
 
+import type { LoggedMessage } from '#/engine/running/ledger';
 import type { Entry, Micros } from '#/engine/sim';
-import type { LoggedMessage } from '../message-log';
 
 export const WORKERS = 6;
 /** Behind a bulkhead, these are the last of the workers. */

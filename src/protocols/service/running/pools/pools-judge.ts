@@ -2,11 +2,11 @@
 
 import { range } from 'd3-array';
 import { asMessage } from '#/engine/contracts/selectors';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Params } from '#/engine/sim';
 import { second } from '#/engine/units';
 import type { ServiceMessages } from '../../types';
-import { createMessageLog } from '../message-log';
 import { explainPoolVisit } from './explain-pool-visit';
 import { findLoss, type PoolEnding, type PoolVisit, selectPool, WORKERS } from './pool-visit';
 
@@ -56,7 +56,7 @@ export function createPoolsJudge(
   report: (outcome: Outcome<PoolsTag>) => void,
 ): RunningJudge<PoolsFacts> {
   const isSplit = params.layout === 'split';
-  const logMessage = createMessageLog();
+  const ledger = new Ledger(() => null);
   const open = new Set<PoolVisit>();
   const recent = new Map<string, PoolVisit>();
   let workers: readonly (PoolVisit | null)[] = range(WORKERS).map(() => null);
@@ -83,8 +83,8 @@ export function createPoolsJudge(
     report({ id, node, startUs, endUs: end.at, status, listTags: () => tags, explain });
   }
 
-  function onMessage(entry: EntryOf<'sent' | 'delivered' | 'dropped'>): void {
-    const message = logMessage(entry);
+  function onMessage(message: LoggedMessage): void {
+    const entry = message.end ?? message.sent;
     const { kind, body } = asMessage<ServiceMessages>(message.sent);
     const visit = kind === 'score' ? null : findVisit(body.call);
     if (!visit) return;
@@ -130,7 +130,8 @@ export function createPoolsJudge(
 
   return {
     onEntry(entry) {
-      if (entry.type === 'sent' || entry.type === 'delivered' || entry.type === 'dropped') onMessage(entry);
+      const message = ledger.read(entry);
+      if (message) onMessage(message);
       else if (entry.type === 'crashed') onCrashed(entry);
       else if (entry.type === 'timer set' && entry.name.startsWith('job') && arrived) takeWorker(arrived);
       else if (entry.type === 'invoked') onInvoked(entry);

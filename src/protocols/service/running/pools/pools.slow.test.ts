@@ -1,18 +1,23 @@
-import { cross, group, range } from 'd3-array';
+import { group } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { createSnapshot } from '#/engine/results/snapshot';
-import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
+import {
+  checkOutcomes,
+  crash,
+  playRuns,
+  playScript,
+  replayRun,
+  set,
+} from '#/engine/running/conformance.fixture';
+import { listFinalOutcomes } from '#/engine/running/random-play.fixture';
 import {
   type Claim,
-  checkClaims,
   checkLimit,
   parseMs,
   type TracedMessage,
   traceMessages,
 } from '#/engine/running/trace-oracle.fixture';
-import type { Entry } from '#/engine/sim';
+import type { Entry, Params } from '#/engine/sim';
 import { bulkheadSpec } from '../../spec';
-import { replayHistory } from '../replay-history.fixture';
 import { pools, TIMEOUT_US } from './pools';
 import type { PoolsFacts } from './pools-judge';
 
@@ -23,25 +28,8 @@ const DESIGNS = [
 ];
 const TIME = '([\\d.]+\\sm?s)';
 
-/** Crashes Reviews while it works on calls, which random plays seldom do. */
-function playCrashDuringCalls() {
-  const recording = recordSession(pools, DESIGNS);
-  recording.session.apply({ type: 'set', slider: 'time', value: 2200 });
-  recording.waitGaps(4);
-  recording.session.apply({ type: 'crash', node: 'reviews' });
-  recording.waitGaps(14);
-  return recording;
-}
-
-const runs = cross(
-  [...range(40).map((seed) => playRandomly(pools, DESIGNS, seed)), playCrashDuringCalls()],
-  DESIGNS.entries(),
-  ({ session, runs: recorded }, [row, { params }]) => ({
-    ...(recorded[row] ?? expect.unreachable()),
-    params,
-    nowUs: session.nowUs,
-  }),
-);
+// Random play seldom crashes Reviews while it works on calls.
+const runs = playRuns(pools, DESIGNS, 40, [[set('time', 2200), 4, crash('reviews'), 14]]);
 
 const getBody = ({ sent }: TracedMessage) => sent.body as { call: string; heavy?: boolean; reason?: string };
 const getDelivery = (message?: TracedMessage) => (message?.fate === 'delivered' ? message.end : undefined);
@@ -82,7 +70,7 @@ function rebuildVisit(
   id: string,
   endEvent: number,
   endUs: number,
-  params: (typeof DESIGNS)[number]['params'],
+  params: Params,
 ) {
   const visit = visits.find((other) => other.id === id) ?? expect.unreachable();
   const { isReview, request, lookup, found, arrival, reason, release, loss } = visit;
@@ -166,15 +154,15 @@ function rebuildVisit(
     'beside idle': reason === 'full' && busy.length < 6,
     'too slow': reason === 'late' && !isLost,
   }).flatMap(([tag, isTrue]) => (isTrue ? tag : []));
-  return { claims, tags: [reason, ...causes], busyAtEnd: listBusy(endEvent) };
+  const status = { answer: 'right', silence: 'unknown' }[reason] ?? 'error';
+  return { claims, tags: [status, reason, ...causes], busyAtEnd: listBusy(endEvent) };
 }
 
 describe('the judge of a shop’s pools', () => {
   it('ends exactly the visits that the spec finds ended in the whole history, and in the same way', () => {
     const spec = { ...bulkheadSpec, requests: { ...bulkheadSpec.requests, ignoredOps: ['call'] } };
     for (const run of runs) {
-      const state = replayHistory(pools, run.params, run.trace, run.nowUs);
-      const { requests, shortfall } = createSnapshot(pools.scenario, pools.module, spec, state, false);
+      const { requests, shortfall } = replayRun(pools, spec, run);
       const expected = requests
         .filter(({ endedAt }) => endedAt !== null)
         .map((request) => {
@@ -195,11 +183,9 @@ describe('the judge of a shop’s pools', () => {
   });
 
   it('says only what the raw trace shows, in its tags, workers and sentences', () => {
-    const seen = new Set<string>();
-    const known = new Set(['leaked', 'beside idle', 'too slow']);
-    for (const { trace, outcomes, params } of runs) {
+    checkOutcomes(runs, ['leaked', 'beside idle', 'too slow'], ({ trace, outcomes, params }) => {
       const visits = readVisits(trace);
-      for (const [outcome, text] of outcomes) {
+      return (outcome) => {
         const { view, facts } = outcome.moment;
         const { claims, tags, busyAtEnd } = rebuildVisit(
           visits,
@@ -213,17 +199,10 @@ describe('the judge of a shop’s pools', () => {
           return isReview ? 'review' : 'order';
         });
         const workers = (facts as PoolsFacts).workers.filter((held) => held !== 'idle');
-        expect([outcome.listTags().slice(1), workers.sort(), outcome.explain().text]).toEqual([
-          tags,
-          drawn.sort(),
-          text,
-        ]);
-        checkClaims(text, claims, seen);
-        for (const tag of tags) seen.add(tag);
-        for (const [pattern] of claims) known.add(pattern.source);
-      }
-    }
-    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
+        expect([workers.sort(), outcome.explain().text]).toEqual([drawn.sort(), outcomes.get(outcome)]);
+        return { tags, claims };
+      };
+    });
   });
 });
 
@@ -237,9 +216,7 @@ it('never rejects an order behind a bulkhead, but does without one', () => {
 it.each([2700, 3200, 3700, 4200])(
   'rejects only the excess from a shared pool, of both kinds, at %i ms',
   (time) => {
-    const { session, runs: recorded, waitGaps } = recordSession(pools, DESIGNS);
-    session.apply({ type: 'set', slider: 'time', value: time });
-    waitGaps(120);
+    const { runs: recorded } = playScript(pools, DESIGNS, [set('time', time), 120]);
     const outcomes = [...(recorded[0]?.outcomes.keys() ?? [])].slice(-180);
     const neededCount = 2 * (Math.min(time * 1000, TIMEOUT_US) / 1e6 + 0.7);
     for (const visits of group(outcomes, ({ node }) => node).values()) {
