@@ -5,7 +5,7 @@
  */
 
 import { asMessage } from '#/engine/contracts/selectors';
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
 import { isRetry, TIMEOUT_TIMER, WORK_TIMER } from '../calls';
 import type { CascadeMessages, ReplyKind, Request } from '../types';
@@ -15,14 +15,14 @@ export const WEB = 'web';
 export const DATABASE = 'database';
 export const SERVICES = [WEB, 'orders', 'stock'];
 
-export interface LoggedMessage {
-  readonly sent: EntryOf<'sent'>;
-  /** Its delivery or its drop. */
-  end: Entry | null;
+/** What a message belongs to. */
+interface Origin {
   readonly call: Call;
   /** Null between the users and Web. */
   readonly attempt: Try | null;
 }
+
+export type CallMessage = LoggedMessage<Origin>;
 
 /** What a request found at the database. The counts include the request that the database was working on. */
 export interface Visit {
@@ -48,7 +48,7 @@ export interface Fault {
 
 /** One request from Web to Orders, and all that it caused while Web waited for it. */
 export interface Try {
-  readonly messages: LoggedMessage[];
+  readonly messages: CallMessage[];
   readonly visits: Visit[];
   retrier: string | null;
   fault: Fault | null;
@@ -60,7 +60,7 @@ export interface Call {
   readonly startUs: Micros;
   readonly tries: Try[];
   /** All messages, also of services that Web no longer waits for. */
-  readonly messages: LoggedMessage[];
+  readonly messages: CallMessage[];
   readonly timeouts: Entry[];
   databaseRequestCount: number;
   /** Set if Web gave it up while its budget was empty. */
@@ -89,18 +89,19 @@ const isAbandoned = ({ attempt }: Job): boolean => !isOpen(attempt);
 export class CallLog {
   /** The database works on the first. */
   databaseJobs: DatabaseJob[] = [];
-  /** The messages that were sent and delivered last. */
-  sent: LoggedMessage | null = null;
-  delivered: LoggedMessage | null = null;
+  /** The origins of the messages that were sent and delivered last. */
+  lastSent: Origin | null = null;
+  lastDelivered: Origin | null = null;
 
   private latestCall: Call | null = null;
   private workUs: Micros = 0;
-  private readonly inFlight = new Map<string, LoggedMessage>();
+  private readonly ledger = new Ledger((sent) => this.findOrigin(sent));
   private readonly serviceJobs = new Map(SERVICES.map((node) => [node, new Map<number, Job>()]));
 
   add(entry: Entry): void {
-    if (entry.type === 'sent') this.onSent(entry);
-    else if (entry.type === 'delivered' || entry.type === 'dropped') this.onMessageEnd(entry);
+    const message = this.ledger.read(entry);
+    if (message?.end) this.onMessageEnd(message, message.end);
+    else if (message) this.onSent(message);
     else if (entry.type === 'timer set') this.onTimerSet(entry);
     else if (entry.type === 'timer fired') this.onTimerFired(entry, entry.name);
     else if (entry.type === 'crashed') this.onCrashed(entry);
@@ -110,14 +111,17 @@ export class CallLog {
     }
   }
 
-  private onSent(sent: EntryOf<'sent'>): void {
+  private findOrigin(sent: EntryOf<'sent'>): Origin {
     const { kind, body } = asMessage<CascadeMessages>(sent);
     const job = kind === 'request' ? this.findCaller(sent.from, body) : this.takeJob(sent, body.job);
-    const { call } = job;
-    const attempt = sent.to === USERS ? null : job.attempt;
-    const message = { sent, end: null, call, attempt };
-    this.sent = message;
-    this.inFlight.set(getMessageKey(sent), message);
+    return { call: job.call, attempt: sent.to === USERS ? null : job.attempt };
+  }
+
+  private onSent(message: CallMessage): void {
+    const { sent, subject } = message;
+    const { kind, body } = asMessage<CascadeMessages>(sent);
+    const { call, attempt } = subject;
+    this.lastSent = subject;
     call.messages.push(message);
     if (sent.to === DATABASE) call.databaseRequestCount++;
     if (!isOpen(attempt)) return;
@@ -149,20 +153,16 @@ export class CallLog {
     return job;
   }
 
-  private onMessageEnd(entry: EntryOf<'delivered' | 'dropped'>): void {
-    const key = getMessageKey(entry);
-    const message = this.inFlight.get(key) as LoggedMessage;
-    this.inFlight.delete(key);
-    message.end = entry;
-    const { attempt } = message;
+  private onMessageEnd(message: CallMessage, entry: EntryOf<'delivered' | 'dropped'>): void {
+    const { attempt } = message.subject;
     if (entry.type === 'dropped') return this.noteFault(attempt, entry);
-    this.delivered = message;
+    this.lastDelivered = message.subject;
     if (entry.to === DATABASE) this.enqueue(message, entry.at);
     else if (entry.to === WEB && isOpen(attempt))
       attempt.end = { type: entry.kind as ReplyKind, atUs: entry.at };
   }
 
-  private enqueue({ sent, call, attempt }: LoggedMessage, atUs: Micros): void {
+  private enqueue({ sent, subject: { call, attempt } }: CallMessage, atUs: Micros): void {
     const ahead = this.databaseJobs;
     const visit: Visit = {
       type: 'visit',
@@ -186,7 +186,7 @@ export class CallLog {
       for (const { attempt, visit } of this.databaseJobs) if (isOpen(attempt)) visit.workTimesUs.add(delayUs);
       return;
     }
-    const { call, attempt } = this.delivered as LoggedMessage;
+    const { call, attempt } = this.lastDelivered as Origin;
     this.serviceJobs.get(node ?? '')?.set(id, { call, attempt });
   }
 

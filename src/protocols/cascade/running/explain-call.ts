@@ -1,6 +1,7 @@
 /** Says why a call ended as it did. Every fact is from its own messages, or from the queue that they met. */
 
 import { extent } from 'd3-array';
+import { listEntries } from '#/engine/running/ledger';
 import type { Explanation, Status } from '#/engine/running/running-system';
 import type { Entry, Micros } from '#/engine/sim';
 import { capitalize, formatCount, formatList } from '#/engine/text';
@@ -8,10 +9,10 @@ import { ms } from '#/engine/units';
 import type { CascadeParams } from '../types';
 import {
   type Call,
+  type CallMessage,
   DATABASE,
   type Fault,
   findCause,
-  type LoggedMessage,
   type Try,
   type Visit,
   WEB,
@@ -24,7 +25,7 @@ export interface EndedCall {
   readonly params: CascadeParams;
   /** Whether Web's budget was empty when it replied. */
   readonly isBudgetEmpty: boolean;
-  readonly messages: readonly LoggedMessage[];
+  readonly messages: readonly CallMessage[];
   readonly timeouts: readonly Entry[];
   /** The requests that were sent to the database for it. */
   readonly requestCount: number;
@@ -114,7 +115,7 @@ function describeSuccess({ call, params, timeouts, requestCount }: EndedCall): s
 }
 
 /** Marks the queue that a try met. A fault shows by itself. */
-function markCause(attempt: Try, shown: readonly LoggedMessage[]): Explanation['marks'] {
+function markCause(attempt: Try, shown: readonly CallMessage[]): Explanation['marks'] {
   const cause = attempt.end?.type === 'answer' ? (attempt.visits.at(-1) as Visit) : findCause(attempt);
   if (cause.type === 'fault') return [];
   const { atUs: at, aheadCount, isRejected } = cause;
@@ -134,13 +135,14 @@ export function explainCall(ended: EndedCall): Explanation {
   const showsAll = isServed && call.tries[0]?.fault !== null;
   const shown = messages.filter(
     (message) =>
-      message.attempt?.messages.includes(message) !== false || (showsAll && message.sent.kind === 'request'),
+      message.subject.attempt?.messages.includes(message) !== false ||
+      (showsAll && message.sent.kind === 'request'),
   );
   const hiddenCount = ended.requestCount - shown.filter(({ sent }) => sent.to === DATABASE).length;
   return {
     text: (isServed ? describeSuccess(ended) : describeFailure(ended)).filter(Boolean).join(' '),
     omitsRepeats: hiddenCount > 0,
-    entries: shown.flatMap(({ sent, end }) => (end ? [sent, end] : [sent])),
+    entries: listEntries(shown),
     marks: [
       ...call.tries.flatMap((attempt) => markCause(attempt, shown)),
       ...timeouts

@@ -106,12 +106,12 @@ export function createShopJudge(
     if (kind === 'request' && (body as unknown as Request).attempt === 1)
       updateBudget(from, (budget) => depositToken(budget, policy));
     const budget = from === WEB && kind !== 'request' ? budgets?.[WEB] : undefined;
-    if (budget && withdrawToken(budget) === null) (log.sent?.call as Call).isBudgetEmpty = true;
+    if (budget && withdrawToken(budget) === null) (log.lastSent?.call as Call).isBudgetEmpty = true;
   }
 
   /** A user's operation completes at once, so the end of its call is a late reply. */
   function onEnded({ op, node, at, outcome }: EntryOf<'completed' | 'late'>): void {
-    const call = log.delivered?.call as Call;
+    const call = log.lastDelivered?.call as Call;
     const status = STATUSES[outcome];
     const ended: EndedCall = {
       call,

@@ -3,6 +3,13 @@ import { describe, expect, it } from 'vitest';
 import type { LoadListener } from '#/engine/contracts/meter';
 import { getNodeState } from '#/engine/contracts/selectors';
 import { createSnapshot } from '#/engine/results/snapshot';
+import {
+  checkOutcomes,
+  type Expectation,
+  listSeeds,
+  playScript,
+  set,
+} from '#/engine/running/conformance.fixture';
 import type { KeptOutcome } from '#/engine/running/endless-run';
 import {
   createChangeSource,
@@ -11,10 +18,9 @@ import {
   type RecordedRun,
   recordSession,
 } from '#/engine/running/random-play.fixture';
-import { KEPT_GAPS, Session } from '#/engine/running/session';
+import { KEPT_GAPS, type Script, Session } from '#/engine/running/session';
 import {
   type Claim,
-  checkClaims,
   splitNames,
   type TracedMessage,
   traceMessages,
@@ -36,7 +42,7 @@ const DESIGNS = [
   { params: { retries: 0 } },
 ];
 /** In the last, a call’s two tries fail in different ways, which is rare. */
-const SEEDS = [...range(40), 245];
+const SEEDS = [...listSeeds(40), 245];
 const plays = SEEDS.map((seed) => playRandomly(shop, DESIGNS, seed));
 
 const getBody = ({ sent }: TracedMessage) => sent.body as unknown as Request;
@@ -123,7 +129,7 @@ const SUBJECT = '([Tt]he (?:first )?request|\\w+’s? retry)';
 const NODE = '(the database|\\w+)';
 const TIME = '(\\d+(?: to \\d+)?) ms';
 
-function listClaims(trees: Trees, outcome: KeptOutcome, row: number): Claim[] {
+function rebuildCall(trees: Trees, outcome: KeptOutcome, row: number): Expectation {
   const { replies, getPath, findTimeout, getWaitEndId, listAtDatabase, listBelow } = trees;
   const root = trees.messages.find(
     ({ sent }) => sent.from === 'users' && sent.at === outcome.startUs,
@@ -262,7 +268,12 @@ function listClaims(trees: Trees, outcome: KeptOutcome, row: number): Claim[] {
   expect(omitsRepeats ?? false).toBe(
     all.some(({ sent }) => sent.to === 'database' && !entries.includes(sent)),
   );
-  return claims.map(([pattern, check]) => [new RegExp(pattern), check]);
+  const status = { answer: 'right', rejection: 'error' }[reply.sent.kind] ?? 'unknown';
+  return {
+    // The tests of storms below check the further tags.
+    tags: [status, ...outcome.listTags().slice(1)],
+    claims: claims.map(([pattern, check]) => [new RegExp(pattern), check]),
+  };
 }
 
 describe('the judge of a shop', () => {
@@ -302,17 +313,14 @@ describe('the judge of a shop', () => {
   });
 
   it('says only what the raw trace shows', () => {
-    const [seen, known] = [new Set<string>(), new Set<string>()];
-    for (const [row, run] of plays.flatMap(({ runs }) => [...runs.entries()])) {
-      const trees = readTrees(run.trace);
-      for (const [outcome, text] of run.outcomes) {
-        const claims = listClaims(trees, outcome, row);
-        checkClaims(text, claims, seen);
-        expect(outcome.explain().text).toBe(text);
-        for (const [pattern] of claims) known.add(pattern.source);
-      }
-    }
-    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
+    const rowRuns = plays.flatMap(({ runs }) => runs.map((run, row) => ({ ...run, row })));
+    checkOutcomes(rowRuns, [], ({ trace, outcomes, row }) => {
+      const trees = readTrees(trace);
+      return (outcome) => {
+        expect(outcome.explain().text).toBe(outcomes.get(outcome));
+        return rebuildCall(trees, outcome, row);
+      };
+    });
   });
 
   it('shows the queue and the budgets that the tiers have, and the requests that the trace has', () => {
@@ -354,10 +362,11 @@ describe('the judge of a shop', () => {
 describe('a shop', () => {
   /** Sets sliders and waits for gaps, and returns the statuses on each design's strip. */
   function play(...steps: (Record<string, number> | number)[]) {
-    const { session, runs, waitGaps } = recordSession(shop, DESIGNS);
-    for (const step of steps)
-      if (typeof step === 'number') waitGaps(step);
-      else for (const [slider, value] of Object.entries(step)) session.apply({ type: 'set', slider, value });
+    const script = steps.flatMap(
+      (step): Script =>
+        typeof step === 'number' ? [step] : Object.entries(step).map(([slider, value]) => set(slider, value)),
+    );
+    const { session, runs } = playScript(shop, DESIGNS, script);
     const areServed = session.runs.map(({ outcomes }) => [
       ...new Set(outcomes.map(({ status }) => status === 'right')),
     ]);
