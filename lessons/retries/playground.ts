@@ -1,64 +1,135 @@
 import { definePlayground, second } from '#/course/author';
 import { herd } from '#/protocols/service/running/herd/herd';
+import curves from './curves.json' with { type: 'json' };
+
+const rejected = {
+  type: 'gauge',
+  gauge: 'rejected',
+  label: 'calls rejected',
+  singular: 'call rejected',
+} as const;
+const latest = {
+  type: 'gauge',
+  gauge: 'latest',
+  label: 'calls rejected this time',
+  singular: 'call rejected this time',
+} as const;
+const outage = { type: 'gauge', gauge: 'outage', label: 'to reconnect' } as const;
+const crash = { type: 'crash', node: 'service' } as const;
 
 export default definePlayground({
   system: herd,
+  intro: 'Twenty phones get live scores from one service, and call it again when they lose their connection.',
   rows: [
     {
       id: 'fixed',
-      label: 'Fixed',
-      rule: 'After each failed call, a phone waits exactly 1 s. The cap doesn’t apply.',
+      label: 'Fixed wait',
+      rule: 'A phone’s first call never waits. Each retry waits exactly 1 s.',
       params: { backoff: 'fixed', backoffBaseUs: second },
     },
     {
       id: 'doubling',
-      label: 'Doubling',
-      rule: 'After a failed call, a phone waits 1 s, then 2 s, and so on, up to the cap.',
+      label: 'Exponential backoff',
+      rule: 'A first call never waits. Retries wait 1 s, 2 s…, up to the cap.',
       params: { backoff: 'exponential', backoffBaseUs: second },
     },
     {
       id: 'jitter',
-      label: 'Jitter',
-      rule: 'A retry waits a random part of 2 s, then of 4 s, and so on, up to the cap.',
+      label: 'Full jitter',
+      rule: 'Retries wait a random part of 2 s, 4 s…, up to the cap.',
       params: { backoff: 'full jitter', backoffBaseUs: 2 * second },
+      ownSliders: ['first'],
     },
   ],
-  sliders: ['cap', 'first'],
-  meters: [
-    { type: 'gauge', gauge: 'rejected', label: 'rejected' },
-    { type: 'gauge', gauge: 'calls', label: 'calls' },
-    { type: 'gauge', gauge: 'outage', label: 'reconnect time' },
-  ],
+  sliders: ['crowd', 'cap', 'first'],
+  meters: [rejected, { type: 'gauge', gauge: 'calls', label: 'calls sent', singular: 'call sent' }, outage],
+  curves,
   steps: [
     {
-      id: 'flood-without-a-crash',
-      text: 'Make the “Fixed” phones flood the service, without a crash or a restart.',
-      hint: 'Cut the link for about 2 s, and then heal it.',
-      conclusion: 'A network fault is enough. Phones that lose their link together return as a crowd.',
-      needs: [{ row: 'fixed', tag: 'no crash' }],
-      solution: [{ type: 'cut', link: 'phones-service' }, 2, { type: 'heal', link: 'phones-service' }],
-    },
-    {
-      id: 'cap-the-jitter',
-      text: 'Make the retries of “Jitter” flood the service, with a cap under 2 s.',
-      hint: 'Set “Cap on waits” to 500 ms, and press “Drop all phones”.',
-      conclusion: 'The cap also limits the jitter, so a low cap keeps the crowd together.',
-      needs: [{ row: 'jitter', tag: 'low cap' }],
-      solution: [
-        { type: 'set', slider: 'cap', value: 500 },
-        { type: 'act', action: 'drop' },
-      ],
+      id: 'twice-the-crowd',
+      guess: {
+        facts:
+          'The service has room for 5 calls. If 10 phones reconnect together, it rejects 5 calls from “Fixed wait”. Those phones retry, and get in.',
+        question: 'With twice as many phones, how many calls does it reject?',
+        options: ['Twice as many', '3 times as many', '6 times as many'],
+        answer: 2,
+      },
+      rows: ['fixed', 'jitter'],
+      meters: [{ ...rejected, label: 'calls rejected in 10 drops', singular: 'call rejected in 10 drops' }],
+      controls: [{ type: 'slider', slider: 'crowd' }],
+      curve: { slider: 'crowd', unit: 'per 100 s, in which the phones are dropped 10 times' },
+      text: 'Drop 10 phones at a time, and then all 20.',
+      hint: 'Drag the slider to 20 phones, and wait for the next drop. It comes within 10 s.',
+      range: { slider: 'crowd', min: 20 },
+      needs: [{ row: 'fixed', tag: 'later wave' }],
+      solution: [{ type: 'set', slider: 'crowd', value: 20 }],
+      conclusion:
+        'With 20 phones, each drop costs “Fixed wait” 15 + 10 + 5 rejections, because the rejected phones return together. “Full jitter” has about 15: nearly all of its retries get in.',
     },
     {
       id: 'return-without-a-flood',
-      text: 'Make all phones reconnect, so that they flood “Fixed”, but never “Jitter”.',
-      hint: 'Crash the service, and restart it after about 5 s. A longer outage is gentler.',
-      conclusion: 'Random waits spread the crowd. The price: a phone may wait as long as the cap.',
+      guess: {
+        facts:
+          'A drop of all 20 phones costs “Full jitter” about 15 rejections. Now the service crashes for 6 s, so every phone’s first call times out.',
+        question: 'After the restart, how many calls from “Full jitter” are rejected?',
+        options: ['Almost none', 'About 15 again', 'About 30'],
+        answer: 0,
+      },
+      rows: ['fixed', 'jitter'],
+      meters: [latest, outage],
+      controls: [
+        { type: 'fault', label: 'Crash the service', repairLabel: 'Restart the service', changes: [crash] },
+      ],
+      text: 'Crash the service, and restart it after about 6 s.',
+      hint: 'Keep the service down for about 6 s. Then restart it, and wait until all phones are back.',
+      needs: [
+        { row: 'jitter', tag: 'spread return' },
+        { row: 'fixed', tag: 'was flooded', isSameRequest: true },
+      ],
+      misses: [
+        {
+          row: 'jitter',
+          tag: 'first wave',
+          text: 'The service was back before the first calls failed. Let all phones reconnect, and then try a longer outage.',
+        },
+      ],
+      solution: [crash, 6, { type: 'restart', node: 'service' }],
+      conclusion:
+        '“Full jitter” returns with almost no rejections, because its retries spread out during the outage. Its limit is that backoff begins only after a failed call. “Fixed wait” still returns in waves.',
+    },
+    {
+      id: 'spread-the-first-calls',
+      rows: ['fixed', 'jitter'],
+      meters: [latest, outage],
+      controls: [
+        { type: 'slider', slider: 'cap' },
+        { type: 'slider', slider: 'first' },
+        { type: 'action', action: 'drop' },
+      ],
+      text: 'Now there is no outage to spread the crowd. Tune “Full jitter”, and drop all phones without a single rejected call.',
+      hint: 'Set “First call’s jitter” to 4 s. Once all phones are online, press “Drop all phones”.',
       needs: [
         { row: 'jitter', tag: 'calm return' },
         { row: 'fixed', tag: 'was flooded', isSameRequest: true },
       ],
-      solution: [{ type: 'crash', node: 'service' }, 5, { type: 'restart', node: 'service' }],
+      misses: [
+        {
+          row: 'jitter',
+          tag: 'first wave',
+          text: 'Those were first calls, and they arrived together. The cap limits only the retries.',
+        },
+        {
+          row: 'jitter',
+          tag: 'later wave',
+          text: 'Too many calls still came close together. Spread them more widely, or try your luck again.',
+        },
+      ],
+      solution: [
+        { type: 'set', slider: 'first', value: 4 },
+        { type: 'act', action: 'drop' },
+      ],
+      conclusion:
+        '“Full jitter” had no call rejected, because the first calls were spread out too. That helps with any backoff. Its price is that a phone waits even when the service has room.',
     },
   ],
 });

@@ -41,10 +41,13 @@ function backOff(ctx: ServiceContext, { attempts }: PhonesState, phone: number):
   ctx.after(getCallId(phone), delayUs, 'retry');
 }
 
-/** Makes every connected phone call. The others keep to their timers. */
-export function reconnect(ctx: ServiceContext, state: PhonesState): void {
+/**
+ * Makes every connected phone call. The others keep to their timers.
+ * @param phoneCount Limits it to this many first phones.
+ */
+export function reconnect(ctx: ServiceContext, state: PhonesState, phoneCount = Infinity): void {
   state.attempts.forEach((count, phone) => {
-    if (count > 0) return;
+    if (count > 0 || phone >= phoneCount) return;
     ctx.record({ kind: 'request', id: getCallId(phone), f: 'call' });
     const { firstCallJitterUs } = ctx.params;
     if (firstCallJitterUs === 0) sendCall(ctx, state, phone, 1);

@@ -109,10 +109,10 @@ function explainOffline({ calls }: Period, { atUs, phones }: Ending): Explanatio
   };
 }
 
-function explainReturn({ fromUs, toUs, isFlooded }: Outage, call: Call): Explanation {
+function explainReturn({ fromUs, toUs, rejectedCount }: Outage, call: Call): Explanation {
   const wait = call.wait ? `, after a wait of ${formatDuration(call.wait.durationUs)}` : '';
   return {
-    text: `The last phone came back${wait}. Reconnecting all phones took ${formatDuration(Number(toUs) - fromUs)}, and the service rejected ${isFlooded ? 'some calls' : 'no call'}.`,
+    text: `The last phone came back${wait}. Reconnecting took ${formatDuration(Number(toUs) - fromUs)}, and the service rejected ${rejectedCount > 0 ? formatCount(rejectedCount, 'call') : 'no call'}.`,
     ...drawCalls([call]),
     marks: [
       ...(call.wait ? [markWait(call.wait)] : []),

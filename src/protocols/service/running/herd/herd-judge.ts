@@ -5,7 +5,6 @@ import { asMessage } from '#/engine/contracts/selectors';
 import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { EntryOf, Micros, Params } from '#/engine/sim';
-import { second } from '#/engine/units';
 import { getCallId } from '../../live-scores';
 import type { ServiceMessages } from '../../types';
 import { explainPeriod } from './explain-period';
@@ -18,18 +17,18 @@ import {
   PHONE_COUNT,
   type Phone,
   RESET_NUMBER,
-  WORK_US,
+  ROOM,
 } from './period';
 
 /** The chart on the stage has this many seconds. */
 export const CHART_LENGTH = 16;
 
 /**
- * `no crash`: a call was rejected in an outage that no crash had caused or met. `low cap`: a retry was rejected whose
- * wait was capped below the time that the service needs for all phones. Of the latest outage, `was flooded`: a call was
- * rejected, and `calm return`: all phones were offline, and the last came back in this second, without any rejection.
+ * `first wave`: a call was rejected that had followed no wait, and `later wave`: one that had. Of the latest outage,
+ * `was flooded`: a call was rejected, `spread return`: all phones were offline, and the last came back in this second,
+ * after fewer rejections than the service has places, and `calm return`: the same, without any rejection.
  */
-export type HerdTag = Status | 'no crash' | 'low cap' | 'was flooded' | 'calm return';
+export type HerdTag = Status | 'first wave' | 'later wave' | 'was flooded' | 'spread return' | 'calm return';
 
 /** The calls of one second, by what they met. */
 export type CallCounts = Readonly<Record<'accepted' | 'rejected' | 'dropped', number>>;
@@ -46,9 +45,6 @@ export interface HerdFacts {
   readonly chart: readonly CallCounts[];
 }
 
-/** Connected phones have noticed a crash by then. */
-const NOTICE_US = 2 * second;
-
 const NO_CALLS: CallCounts = { accepted: 0, rejected: 0, dropped: 0 };
 
 function getStatus({ calls, scores }: Period, phones: readonly Phone[]): Status {
@@ -56,24 +52,22 @@ function getStatus({ calls, scores }: Period, phones: readonly Phone[]): Status 
   return scores.some(hasArrived) && phones.every(({ mode }) => mode === 'online') ? 'right' : 'error';
 }
 
-function listCauses({ calls, startUs }: Period, outage: Outage | null, crashUs: Micros): HerdTag[] {
+function listCauses({ calls, startUs }: Period, outage: Outage | null): HerdTag[] {
+  const rejectedCount = outage?.rejectedCount ?? 0;
+  const hasReturned = outage?.isTotal && outage.toUs !== null && outage.toUs > startUs;
   const causes: [HerdTag, unknown][] = [
-    ['no crash', calls.some(isRejected) && crashUs + NOTICE_US < Number(outage?.fromUs)],
-    [
-      'low cap',
-      calls.some(
-        (call) => call.isRetry && isRejected(call) && Number(call.wait?.capUs) < PHONE_COUNT * WORK_US,
-      ),
-    ],
-    ['was flooded', outage?.isFlooded],
-    ['calm return', outage?.isTotal && !outage.isFlooded && outage.toUs !== null && outage.toUs > startUs],
+    ['first wave', calls.some((call) => isRejected(call) && !call.wait)],
+    ['later wave', calls.some((call) => isRejected(call) && call.wait)],
+    ['was flooded', rejectedCount > 0],
+    ['spread return', hasReturned && rejectedCount < ROOM],
+    ['calm return', hasReturned && rejectedCount === 0],
   ];
   return causes.flatMap(([tag, isTrue]) => (isTrue ? tag : []));
 }
 
 /** Creates a judge for which each operation ends one second, and begins the next. */
 export function createHerdJudge(
-  params: Params,
+  _: Params,
   report: (outcome: Outcome<HerdTag>) => void,
 ): RunningJudge<HerdFacts> {
   const ledger = new Ledger(() => null);
@@ -81,8 +75,6 @@ export function createHerdJudge(
   const latestCalls = new Map<string, Call>();
   let lastAnswered: Call | undefined;
   let period: Period | null = null;
-  let crashUs = -Infinity;
-  let capUs = Number(params.backoffCapUs);
   let facts: HerdFacts = {
     phones: range(PHONE_COUNT).map(() => 'online'),
     heldCount: 0,
@@ -98,7 +90,7 @@ export function createHerdJudge(
     const modes = [...phones.values()].map(({ mode }) => mode);
     const onlineCount = modes.filter((mode) => mode === 'online').length;
     const outage =
-      facts.outage?.toUs === null ? facts.outage : { fromUs: atUs, isTotal: false, isFlooded: false };
+      facts.outage?.toUs === null ? facts.outage : { fromUs: atUs, isTotal: false, rejectedCount: 0 };
     const isTotal = outage.isTotal || onlineCount === 0;
     const toUs = onlineCount === PHONE_COUNT ? atUs : null;
     facts = { ...facts, phones: modes, outage: { ...outage, isTotal, toUs } };
@@ -113,7 +105,7 @@ export function createHerdJudge(
   function endPeriod(ended: Period, endUs: Micros): void {
     const endPhones = [...phones.values()];
     const status = getStatus(ended, endPhones);
-    const tags = [status, ...listCauses(ended, facts.outage, crashUs)];
+    const tags = [status, ...listCauses(ended, facts.outage)];
     const { outage } = facts;
     const lastCall = lastAnswered;
     report({
@@ -134,7 +126,7 @@ export function createHerdJudge(
     if (kind === 'request') {
       const phone = phones.get(body.call);
       const wait = phone?.mode === 'waiting' ? phone.wait : null;
-      const call = { request: message, isRetry: body.attempt > 1, wait };
+      const call = { request: message, wait };
       latestCalls.set(body.call, call);
       facts = { ...facts, callCount: facts.callCount + 1 };
       setPhone(body.call, { mode: 'calling', call }, sent.at);
@@ -145,7 +137,7 @@ export function createHerdJudge(
       facts = { ...facts, heldCount: facts.heldCount - 1 };
       return;
     }
-    const outage = facts.outage && { ...facts.outage, isFlooded: true };
+    const outage = facts.outage && { ...facts.outage, rejectedCount: facts.outage.rejectedCount + 1 };
     facts = { ...facts, rejectedCount: facts.rejectedCount + 1, outage };
     addCalls('accepted', -1);
     addCalls('rejected', 1);
@@ -169,7 +161,7 @@ export function createHerdJudge(
     const phone = phones.get(name);
     const call = phone?.mode === 'calling' ? phone.call : null;
     if (!phone || call?.request.sent.event === event) return;
-    setPhone(name, { mode: 'waiting', call, wait: { fromUs: at, durationUs: delayUs, capUs } }, at);
+    setPhone(name, { mode: 'waiting', call, wait: { fromUs: at, durationUs: delayUs } }, at);
   }
 
   return {
@@ -178,13 +170,9 @@ export function createHerdJudge(
       if (message?.end) onMessageEnd(message, message.end);
       else if (message) onSent(message);
       else if (entry.type === 'timer set') onTimerSet(entry);
-      else if (entry.type === 'crashed') {
-        crashUs = entry.at;
-        facts = { ...facts, isDown: true, heldCount: 0 };
-      } else if (entry.type === 'restarted') facts = { ...facts, isDown: false };
-      else if (entry.type === 'command' && entry.command.verb === 'set') {
-        if (entry.command.param === 'backoffCapUs') capUs = Number(entry.command.value);
-      } else if (entry.type === 'invoked') {
+      else if (entry.type === 'crashed') facts = { ...facts, isDown: true, heldCount: 0 };
+      else if (entry.type === 'restarted') facts = { ...facts, isDown: false };
+      else if (entry.type === 'invoked') {
         if (period) endPeriod(period, entry.at);
         period = { id: entry.op, startUs: entry.at, calls: [], scores: [] };
         facts = { ...facts, chart: [...facts.chart.slice(1), NO_CALLS] };

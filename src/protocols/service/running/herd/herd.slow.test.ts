@@ -37,6 +37,7 @@ const crashFor = (seconds: number): Script => [crash('service'), seconds, restar
 const runs = playRuns(herd, DESIGNS, 20, [
   [cut('phones-service'), 2, heal('phones-service'), 24],
   crashFor(6),
+  [set('crowd', 10), 12, set('crowd', 20), 24],
   [set('cap', 500), ...crashFor(0)],
 ]);
 
@@ -56,20 +57,13 @@ function readTrace(trace: readonly Entry[]) {
       ? entry
       : [],
   );
-  const caps = trace.flatMap(({ id, ...entry }) =>
-    entry.type === 'command' && entry.command.verb === 'set' && entry.command.param === 'backoffCapUs'
-      ? { id, capUs: Number(entry.command.value) }
-      : [],
-  );
   const calls = ofKind('request').map((message) => {
     const timer = trace[trace[message.sent.cause]?.cause ?? -1];
     const wait = timer?.type === 'timer set' && timer.name === getBody(message).call ? timer : undefined;
-    const capUs = caps.findLast(({ id }) => id < Number(wait?.id))?.capUs;
     return {
       ...message,
       ...getBody(message),
       wait,
-      capUs,
       isRejected: rejectedIds.has(message.end?.id ?? -1),
     };
   });
@@ -93,8 +87,10 @@ function readTrace(trace: readonly Entry[]) {
       outage.peak = Math.max(outage.peak, offline.size);
       if (offline.size === 0) outage.to = step;
     }
-    const isFlooded = [...rejectedIds].some((id) => id > Number(outage?.from.id) && id < beforeId);
-    return { offline: [...offline.values()], outage, isFlooded };
+    const rejectedCount = [...rejectedIds].filter(
+      (id) => id > Number(outage?.from.id) && id < beforeId,
+    ).length;
+    return { offline: [...offline.values()], outage, rejectedCount };
   }
   const scores = ofKind('score').filter(
     (message) => getBody(message).number > 0 && message.fate === 'delivered',
@@ -119,7 +115,7 @@ function rebuildSecond(read: ReturnType<typeof readTrace>, { id }: KeptOutcome) 
   const rejected = calls.filter(({ isRejected }) => isRejected);
   const moments = [...group(arrived, ({ end }) => end?.at).values()];
   const hasScore = read.scores.some(endsInside);
-  const { offline, outage, isFlooded } = read.getState(to.id);
+  const { offline, outage, rejectedCount } = read.getState(to.id);
   const waiting = offline.filter(({ mode }) => mode === 'waiting');
   const hasReturned = Number(outage?.to?.entry.at) > from.at;
   const lastCall = read.calls.findLast(({ call, sent }) => call === outage?.to?.phone && sent.id < to.id);
@@ -188,22 +184,21 @@ function rebuildSecond(read: ReturnType<typeof readTrace>, { id }: KeptOutcome) 
       (time = '0 ms') => [expect(hasReturned).toBe(true), expectTime(time, lastCall?.wait?.delayUs ?? 0)],
     ],
     [
-      new RegExp(`Reconnecting all phones took ${TIME}`),
+      new RegExp(`Reconnecting took ${TIME}`),
       (time) => expectTime(time, Number(outage?.to?.entry.at) - Number(outage?.from.at)),
     ],
-    [/the service rejected (some calls|no call)/, (what) => expect(what === 'some calls').toBe(isFlooded)],
+    [/the service rejected (\d+|no) calls?/, (count) => expect(Number(count) || 0).toBe(rejectedCount)],
     [/Scores arrived, and all 20 phones were online/, () => expect([hasScore, offline]).toEqual([true, []])],
   ];
   const tags = Object.entries({
     right: rejected.length === 0 && hasScore && offline.length === 0,
     error: rejected.length === 0 && (!hasScore || offline.length > 0),
     wrong: rejected.length > 0,
-    'no crash':
-      rejected.length > 0 &&
-      !read.crashes.some((crash) => crash.id < to.id && crash.at >= Number(outage?.from.at) - 2 * second),
-    'low cap': rejected.some(({ attempt, capUs }) => attempt > 1 && Number(capUs) < 2 * second),
-    'was flooded': isFlooded,
-    'calm return': hasReturned && outage?.peak === 20 && !isFlooded,
+    'first wave': rejected.some(({ wait }) => !wait),
+    'later wave': rejected.some(({ wait }) => wait),
+    'was flooded': rejectedCount > 0,
+    'spread return': hasReturned && outage?.peak === 20 && rejectedCount < 5,
+    'calm return': hasReturned && outage?.peak === 20 && rejectedCount === 0,
   }).flatMap(([tag, isTrue]) => (isTrue ? tag : []));
   const numbers = {
     bar: {
@@ -214,6 +209,7 @@ function rebuildSecond(read: ReturnType<typeof readTrace>, { id }: KeptOutcome) 
     offline: offline.length,
     waiting: waiting.length,
     held: countHeld(to.id),
+    latest: rejectedCount,
     outage: outage ? Math.round(((outage.to?.entry ?? to).at - outage.from.at) / second) : null,
     calls: read.calls.filter(({ sent }) => sent.id < to.id).length,
     rejected: read.calls.filter(({ isRejected, end }) => isRejected && Number(end?.id) < to.id).length,
@@ -242,25 +238,30 @@ describe('the judge of a herd', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    checkOutcomes(runs, ['no crash', 'low cap', 'was flooded', 'calm return'], ({ trace, outcomes }) => {
-      const read = readTrace(trace);
-      return (outcome) => {
-        const { claims, tags, numbers } = rebuildSecond(read, outcome);
-        const facts = outcome.moment.facts as HerdFacts;
-        const readGauge = (id: string) => herd.gauges[id]?.read(facts, outcome.endUs).value;
-        expect(outcome.explain().text).toBe(outcomes.get(outcome));
-        expect({
-          bar: facts.chart.at(-2),
-          offline: facts.phones.filter((mode) => mode !== 'online').length,
-          waiting: facts.phones.filter((mode) => mode === 'waiting').length,
-          held: facts.heldCount,
-          outage: readGauge('outage'),
-          calls: readGauge('calls'),
-          rejected: readGauge('rejected'),
-        }).toEqual(numbers);
-        return { tags, claims };
-      };
-    });
+    checkOutcomes(
+      runs,
+      ['first wave', 'later wave', 'was flooded', 'spread return', 'calm return'],
+      ({ trace, outcomes }) => {
+        const read = readTrace(trace);
+        return (outcome) => {
+          const { claims, tags, numbers } = rebuildSecond(read, outcome);
+          const facts = outcome.moment.facts as HerdFacts;
+          const readGauge = (id: string) => herd.gauges[id]?.read(facts, outcome.endUs).value;
+          expect(outcome.explain().text).toBe(outcomes.get(outcome));
+          expect({
+            bar: facts.chart.at(-2),
+            offline: facts.phones.filter((mode) => mode !== 'online').length,
+            waiting: facts.phones.filter((mode) => mode === 'waiting').length,
+            held: facts.heldCount,
+            outage: readGauge('outage'),
+            latest: readGauge('latest'),
+            calls: readGauge('calls'),
+            rejected: readGauge('rejected'),
+          }).toEqual(numbers);
+          return { tags, claims };
+        };
+      },
+    );
   });
 });
 
@@ -274,6 +275,13 @@ it.each([0, 1, 3, 6, 12])(
     expect(counts[2]).toBeLessThan(20);
   },
 );
+
+it.each([0, 5, 10, 15, 20])('drops %i phones every 10 s, and says whether they fit', (crowd) => {
+  const { session } = playScript(herd, DESIGNS.slice(0, 1), [set('crowd', crowd), 30]);
+  const { callCount, rejectedCount } = session.runs[0]?.getMoment().facts as HerdFacts;
+  expect(callCount - rejectedCount).toBe(3 * crowd);
+  expect(herd.sliders.crowd?.describeLimit?.({ crowd }).isCrossed).toBe(rejectedCount > 0);
+});
 
 it('says that the cap is too low exactly where it is shorter than the work for all phones', () => {
   const { users, workUs } = herd.scenario.params as { users: number; workUs: number };

@@ -10,10 +10,10 @@ import { defineProtocol, nodeId } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { ms, second } from '#/engine/units';
 import { service } from '../..';
-import { phones, reconnect, scoreService, startService } from '../../live-scores';
+import { type PhonesState, phones, reconnect, scoreService, startService } from '../../live-scores';
 import { DEFAULT_PARAMS, type ServiceParams } from '../../params';
 import liveScores from '../../scenarios/live-scores';
-import type { ServiceDisk, ServiceMessages } from '../../types';
+import type { ServiceDisk, ServiceMessages, ServiceRole } from '../../types';
 import { readCount } from '../read-count';
 import { createHerdJudge, type HerdFacts, type HerdTag } from './herd-judge';
 import { herdScene } from './herd-scene';
@@ -22,10 +22,37 @@ import { PHONE_COUNT, RESET_NUMBER, ROOM, WORK_US } from './period';
 const LINK = ['phones', 'service'] as const;
 const MESSAGE_NAMES: Readonly<Record<string, string>> = { request: 'call', answer: 'OK', rejection: 'full' };
 
-/** An operation only marks a new second. A reset makes the connected phones call. */
-const watchedPhones: typeof phones = {
-  ...phones,
-  onInvoke: (ctx, _, { id }) => ctx.complete(id, 'ok', { as: 'value' }),
+const SECONDS_BETWEEN_DROPS = 10;
+const DROP_TIMER = 'drop';
+
+interface WatchedPhonesState extends PhonesState {
+  /** The value of the latest operation. */
+  crowd: number;
+  secondsUntilDrop: number;
+}
+
+/**
+ * An operation marks a new second, and its value says how many phones to drop regularly. A reset makes the connected
+ * phones call.
+ */
+const watchedPhones: ServiceRole<WatchedPhonesState> = {
+  init: (ctx) => ({ ...phones.init(ctx), crowd: 0, secondsUntilDrop: 0 }),
+  onInvoke(ctx, state, { id, value }) {
+    const crowd = Number(value);
+    state.secondsUntilDrop = Math.max(0, state.secondsUntilDrop - 1);
+    // A value that the slider only passes would use up the drop, and the learner would wait for the next.
+    if (crowd > 0 && crowd === state.crowd && state.secondsUntilDrop === 0) {
+      // An event of its own keeps the drop out of the picture of the second that has just ended.
+      ctx.after(DROP_TIMER, 0);
+      state.secondsUntilDrop = SECONDS_BETWEEN_DROPS;
+    }
+    state.crowd = crowd;
+    ctx.complete(id, 'ok', { as: 'value' });
+  },
+  onTimer(ctx, state, timer) {
+    if (timer.name === DROP_TIMER) reconnect(ctx, state, state.crowd);
+    else phones.onTimer?.(ctx, state, timer);
+  },
   onMessage(ctx, state, message) {
     if (message.kind === 'score' && message.body.number === RESET_NUMBER) reconnect(ctx, state);
     else phones.onMessage?.(ctx, state, message);
@@ -69,10 +96,10 @@ export const herd: RunningSystem<HerdFacts, HerdTag> = {
   lanes: LINK,
   nameMessage: ({ kind }) => MESSAGE_NAMES[kind] ?? kind,
   clientGroups: [{ label: 'Seconds', nodes: ['phones'] }],
-  statusNames: { right: 'all get scores', error: 'scores missing', wrong: 'flooded' },
+  statusNames: { right: 'all get scores', error: 'scores missing', wrong: 'calls rejected' },
   gapUs: second,
   recentCount: 3,
-  getRequests: () => [{ node: 'phones', op: { f: 'watch' } }],
+  getRequests: (_, { crowd = 0 }) => [{ node: 'phones', op: { f: 'watch', value: crowd } }],
   actions: {
     drop: {
       label: 'Drop all phones',
@@ -88,6 +115,7 @@ export const herd: RunningSystem<HerdFacts, HerdTag> = {
   },
   gauges: {
     rejected: { isTotal: true, read: ({ rejectedCount }) => readCount(rejectedCount, 'failed') },
+    latest: { read: ({ outage }) => readCount(outage?.rejectedCount ?? 0, 'failed') },
     calls: { isTotal: true, read: ({ callCount }) => readCount(callCount, 'plain') },
     outage: {
       read({ outage }, nowUs) {
@@ -100,6 +128,19 @@ export const herd: RunningSystem<HerdFacts, HerdTag> = {
     },
   },
   sliders: {
+    crowd: {
+      label: `Dropped every ${SECONDS_BETWEEN_DROPS} s`,
+      min: 0,
+      max: PHONE_COUNT,
+      step: ROOM,
+      defaultValue: 0,
+      format: (count) => `${count} phones`,
+      getCommands: () => [],
+      describeLimit: ({ crowd = 0 }) => ({
+        text: `The service has room for ${ROOM} calls.`,
+        isCrossed: crowd > ROOM,
+      }),
+    },
     cap: {
       label: 'Cap on waits',
       min: 500,

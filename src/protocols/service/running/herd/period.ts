@@ -13,13 +13,10 @@ export const RESET_NUMBER = 0;
 export interface Wait {
   readonly fromUs: Micros;
   readonly durationUs: Micros;
-  /** The cap that held when the phone chose it. */
-  readonly capUs: Micros;
 }
 
 export interface Call {
   readonly request: LoggedMessage;
-  readonly isRetry: boolean;
   /** What came before it. Null if the phone called at once. */
   readonly wait: Wait | null;
   reply?: LoggedMessage;
@@ -36,7 +33,7 @@ export interface Outage {
   readonly fromUs: Micros;
   readonly toUs: Micros | null;
   readonly isTotal: boolean;
-  readonly isFlooded: boolean;
+  readonly rejectedCount: number;
 }
 
 export interface Period {
