@@ -12,9 +12,9 @@ import { findLoss, type PoolEnding, type PoolVisit, selectPool, WORKERS } from '
 
 /**
  * A full pool is `leaked` if each of its workers waited for a call that the link had lost, and `beside idle` if another
- * pool had an idle worker. `too slow`: a call timed out, although nothing had stopped it.
+ * pool had an idle worker.
  */
-export type PoolsTag = Status | PoolEnding | 'leaked' | 'beside idle' | 'too slow';
+export type PoolsTag = Status | PoolEnding | 'leaked' | 'beside idle';
 
 export interface PoolsFacts {
   /** What each worker holds. A `lost` review will get no reply. */
@@ -35,7 +35,6 @@ const STATUSES: Readonly<Record<PoolEnding, Status>> = {
 
 function listCauses(visit: PoolVisit, ending: PoolEnding, isSplit: boolean): PoolsTag[] {
   const rejectionId = Number(visit.messages.rejection?.sent.id);
-  if (ending === 'late') return findLoss(visit, rejectionId) ? [] : ['too slow'];
   if (ending !== 'full' || !visit.workers) return [];
   const pool = selectPool(visit.workers, isSplit, visit.isReview);
   return [

@@ -152,7 +152,6 @@ function rebuildVisit(
   const causes = Object.entries({
     leaked: reason === 'full' && lost.filter((other) => other.loss.fate === 'lost').length === size,
     'beside idle': reason === 'full' && busy.length < 6,
-    'too slow': reason === 'late' && !isLost,
   }).flatMap(([tag, isTrue]) => (isTrue ? tag : []));
   const status = { answer: 'right', silence: 'unknown' }[reason] ?? 'error';
   return { claims, tags: [status, reason, ...causes], busyAtEnd: listBusy(endEvent) };
@@ -183,7 +182,7 @@ describe('the judge of a shop’s pools', () => {
   });
 
   it('says only what the raw trace shows, in its tags, workers and sentences', () => {
-    checkOutcomes(runs, ['leaked', 'beside idle', 'too slow'], ({ trace, outcomes, params }) => {
+    checkOutcomes(runs, ['leaked', 'beside idle'], ({ trace, outcomes, params }) => {
       const visits = readVisits(trace);
       return (outcome) => {
         const { view, facts } = outcome.moment;

@@ -72,7 +72,7 @@ export const pools: RunningSystem<PoolsFacts, PoolsTag> = {
     { label: 'Orders', nodes: ['customers'] },
     { label: 'Reviews', nodes: ['readers'] },
   ],
-  statusNames: { right: 'served', error: 'not served', unknown: 'no answer' },
+  statusNames: { right: 'served', error: 'got an error', unknown: 'got no answer' },
   gapUs: GAP_US,
   recentCount: 10,
   getRequests: () => [
