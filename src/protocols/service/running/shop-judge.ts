@@ -9,16 +9,15 @@ import type { ServiceMessages } from '../types';
 import { explainVisit } from './explain-visit';
 import { type BreakerFacts, type Call, type Ending, THREADS, type Visit } from './visit';
 
-/** A visit and all its messages have ended by then. */
-const KEPT_US = 10 * second;
+/** A visit and all its messages have ended by then, also if a check doubles one of the times. */
+const KEPT_US = 15 * second;
 const CLOSED: BreakerFacts = { mode: 'closed', previousMode: 'closed', sinceUs: 0, isReset: false };
 
 /**
  * `full`: no thread was free. Then, with a closed breaker, `slow`: all the calls that blocked a thread succeeded.
- * `reset`: Payments was down or they all timed out, and the breaker would have stopped them but for a crash of the shop.
- * `open`: the breaker refused a payment. Then `payments-up`: Payments was running, and its link wasn't cut.
+ * `open`: the breaker refused a payment. `spared`: the menu was shown while the breaker wasn't closed.
  */
-export type ShopTag = Status | Ending | 'slow' | 'reset' | 'payments-up';
+export type ShopTag = Status | Ending | 'slow' | 'spared';
 
 export interface ShopFacts {
   /** For each thread, whether it waits for Payments. */
@@ -34,13 +33,10 @@ function getStatus({ isPayment }: Visit, ending: Ending): Status {
   return isPayment && (ending === 'late' || ending === 'silence') ? 'unknown' : 'error';
 }
 
-function listCauses({ arrival }: Visit, ending: Ending): ShopTag[] {
-  if (ending === 'open' && arrival?.isPaymentsUp) return ['payments-up'];
-  if (ending !== 'full' || arrival?.breaker?.mode !== 'closed') return [];
-  const { calls, breaker } = arrival;
-  if (calls.every(({ end }) => end?.reason === 'reply')) return ['slow'];
-  const areFailing = !arrival.isPaymentsUp || calls.every(({ end }) => end?.reason === 'timeout');
-  return breaker.isReset && areFailing ? ['reset'] : [];
+function listCauses({ arrival, isPayment }: Visit, ending: Ending): ShopTag[] {
+  if (!arrival?.breaker) return [];
+  if (arrival.breaker.mode !== 'closed') return ending === 'answer' && !isPayment ? ['spared'] : [];
+  return ending === 'full' && arrival.calls.every(({ end }) => end?.reason === 'reply') ? ['slow'] : [];
 }
 
 export function createShopJudge(

@@ -55,7 +55,7 @@ function drawThreads({ threads }: ShopFacts, { at }: SceneRun): Mark[] {
       alt: `${threads.filter(Boolean).length} of ${THREADS} threads wait for Payments`,
     }),
     { type: 'glyph', node, at: at(node, -60, 67), glyph: 'hourglass', size: 15, tone: 'waiting' },
-    drawNote(node, at(node, -50, 67), '= waits for Payments', { align: 'start', alt: '' }),
+    drawNote(node, at(node, -50, 67), '= waits for a reply', { align: 'start', alt: '' }),
   ];
 }
 

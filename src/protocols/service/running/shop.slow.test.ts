@@ -48,7 +48,7 @@ describe('the judge of a shop', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    checkOutcomes(runs, ['slow', 'reset', 'payments-up'], ({ trace, params }) => {
+    checkOutcomes(runs, ['slow', 'spared'], ({ trace, params }) => {
       const oracle = readVisits(trace, params as (typeof DESIGNS)[number]['params']);
       return (outcome) => {
         const { tags, claims, endEntry } = oracle.getVisit(outcome.id);

@@ -113,7 +113,7 @@ export const shop: RunningSystem<ShopFacts, ShopTag> = {
     { label: 'Menu', nodes: ['readers'] },
     { label: 'Pay', nodes: ['buyers'] },
   ],
-  statusNames: { right: 'served', error: 'not served', unknown: 'unknown if charged' },
+  statusNames: { right: 'served', error: 'not served', unknown: 'payment unknown' },
   gapUs: GAP_US,
   recentCount: 5,
   // Buyers and readers take turns.

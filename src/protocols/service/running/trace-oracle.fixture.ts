@@ -274,8 +274,7 @@ export function readVisits(trace: readonly Entry[], params: { lookupTimeoutUs: n
     const isFullWhileClosed = reason === 'full' && breaker?.mode === 'closed';
     const causes = Object.entries({
       slow: isFullWhileClosed && count('answer') === 4,
-      reset: isFullWhileClosed && breaker.isReset && count('late') === 4,
-      'payments-up': reason === 'open' && isPaymentsUp(arrivalId),
+      spared: !isPayment && reason === 'answer' && breaker && breaker.mode !== 'closed',
     }).flatMap(([tag, isTrue]) => (isTrue ? tag : []));
     const failure = isPayment && (lookup || !reason) ? 'unknown' : 'error';
     const tags = [reason === 'answer' ? 'right' : failure, reason ?? 'silence', ...causes];
