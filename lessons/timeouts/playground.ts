@@ -1,74 +1,119 @@
 import { definePlayground } from '#/course/author';
 import { deadlines } from '#/protocols/cascade/running/deadlines/deadlines';
 import { MARGIN_US } from '#/protocols/cascade/running/deadlines/query';
+import curves from './curves.json' with { type: 'json' };
+
+const wasted = {
+  type: 'gauge',
+  gauge: 'wasted',
+  label: 'requests wasted',
+  singular: 'request wasted',
+} as const;
+const served = { type: 'count', status: 'right', label: 'users served', singular: 'user served' } as const;
+const work = { type: 'slider', slider: 'work' } as const;
+const curve = { slider: 'work', unit: 'per 100 users, in the long run' };
+const setWork = (value: number) => ({ type: 'set', slider: 'work', value }) as const;
 
 export default definePlayground({
   system: deadlines,
+  intro: 'Users wait up to 1 s for a database, which works on one request at a time, oldest first.',
   rows: [
     {
       id: 'timeout',
-      label: 'Timeout',
+      label: 'Timeout only',
       rule: 'A user leaves after 1 s, but the database doesn’t know, and skips nothing.',
       params: { propagatesDeadline: false, minRemainingUs: 0 },
     },
     {
       id: 'deadline',
-      label: 'Deadline',
+      label: 'Deadline only',
       rule: 'The database skips a request that has spent its whole 1 s in the queue.',
       params: { propagatesDeadline: true, minRemainingUs: 0 },
     },
     {
       id: 'margin',
-      label: 'Margin',
-      rule: 'The database skips a request if queueing has left it 500 ms or less.',
+      label: 'Deadline + margin',
+      rule: 'The database skips a request that has 500 ms or less of its 1 s left.',
       params: { propagatesDeadline: true, minRemainingUs: MARGIN_US },
     },
   ],
   sliders: ['work', 'delay'],
   meters: [
-    { type: 'gauge', gauge: 'wasted', label: 'wasted' },
-    { type: 'answered', label: 'served' },
-    { type: 'gauge', gauge: 'skipped', label: 'skipped' },
+    wasted,
+    served,
+    { type: 'gauge', gauge: 'skipped', label: 'requests skipped', singular: 'request skipped' },
   ],
+  curves,
   steps: [
     {
-      id: 'forget-the-travel',
-      text: 'Make “Margin” answer too late, with less than 500 ms of work per request.',
-      hint: 'Set “Work per request” to 300 ms, so that requests queue. Then set “Delay each way” to 210 ms.',
-      conclusion: 'The database can’t see the time on the network. The margin must cover that too.',
-      needs: [{ row: 'margin', tag: 'travel' }],
-      solution: [
-        { type: 'set', slider: 'work', value: 300 },
-        { type: 'set', slider: 'delay', value: 210 },
+      id: 'find-the-cliff',
+      guess: {
+        facts:
+          'A user comes every 200 ms. The queue holds 8 requests. Suppose that the database gets slower, and stays so.',
+        question: 'From what work time does “Timeout only” end up serving no user?',
+        options: ['250 ms', '400 ms', '600 ms'],
+        answer: 0,
+      },
+      rows: ['timeout', 'margin'],
+      meters: [wasted, served],
+      controls: [work],
+      curve,
+      text: 'Find the shortest work time at which “Timeout only” serves no user.',
+      hint: 'Look for the first value at which the curve of served users is at 0. Stay there, and watch the queue.',
+      range: { slider: 'work', min: 250, max: 250 },
+      needs: [
+        { row: 'timeout', tag: 'late' },
+        { row: 'margin', tag: 'right' },
       ],
+      count: 4,
+      solution: [setWork(250), 10],
+      conclusion:
+        'At 250 ms, the database could serve 80 of 100 users, and “Deadline + margin” does. “Timeout only” ends up serving none, because even a small overload fills its queue, and every answer comes too late.',
+    },
+    {
+      id: 'outgrow-the-margin',
+      guess: {
+        facts:
+          'Now the work takes 600 ms, so the database can finish 33 of 100 requests. The oldest request that isn’t skipped goes first. A user comes every 200 ms.',
+        question: 'How many of 100 users does “Deadline + margin” serve?',
+        options: ['33', 'About half of those', 'None'],
+        answer: 2,
+      },
+      rows: ['deadline', 'margin'],
+      meters: [wasted, served],
+      controls: [work],
+      curve,
+      text: 'Raise the work to 600 ms, and see where the margin stops helping.',
+      hint: 'Drag “Work per request” all the way up, to 600 ms.',
+      range: { slider: 'work', min: 600 },
+      needs: [{ row: 'margin', tag: 'late' }],
+      count: 2,
+      solution: [setWork(600)],
+      conclusion:
+        'At 600 ms, no user is served, because the oldest request that passes has too little time left. The margin must cover work and travel. Without a margin, a deadline already fails at 250 ms.',
     },
     {
       id: 'keep-up-and-stay-late',
-      text: 'Overload “Timeout”, so that it serves no user even back at 200 ms of work.',
+      rows: ['timeout', 'margin'],
+      meters: [wasted, served],
+      controls: [work],
+      text: 'At 200 ms of work, the database just keeps up. Make “Timeout only” answer every user too late anyway, at 200 ms.',
       hint: 'Set “Work per request” to 400 ms until the queue is full. Then set it to 200 ms, and wait.',
-      conclusion: 'Without spare time, the queue never shrinks. “Margin” skips the old requests.',
       needs: [
         { row: 'timeout', tag: 'backlog' },
         { row: 'margin', tag: 'right', isSameRequest: true },
       ],
-      solution: [
-        { type: 'set', slider: 'work', value: 400 },
-        14,
-        { type: 'set', slider: 'work', value: 200 },
-        4,
+      count: 2,
+      misses: [
+        {
+          row: 'timeout',
+          tag: 'late',
+          text: 'The answers come too late now. Does that last at exactly 200 ms?',
+        },
       ],
-    },
-    {
-      id: 'skip-too-early',
-      text: 'Make “Margin” skip a request that had time, while “Deadline” is too late.',
-      hint: 'Set “Work per request” to 250 ms, and wait. That overloads the database only a little.',
-      conclusion: 'The margin serves users. Its price: it also skips some requests that had enough time.',
-      needs: [
-        { row: 'margin', tag: 'had time' },
-        { row: 'margin', tag: 'right' },
-        { row: 'deadline', tag: 'late' },
-      ],
-      solution: [{ type: 'set', slider: 'work', value: 250 }, 6],
+      solution: [setWork(400), 14, setWork(200), 4],
+      conclusion:
+        'The overload is over, but “Timeout only” stays late: with no spare time, its queue never shrinks. “Deadline + margin” serves everyone again, because it skipped the old requests.',
     },
   ],
 });

@@ -7,18 +7,16 @@ import type { Entry, EntryOf, Micros, Params } from '#/engine/sim';
 import { TIMEOUT_TIMER, WORK_TIMER } from '../../calls';
 import type { CascadeMessages } from '../../types';
 import { explainQuery } from './explain-query';
-import { GAP_US, getTravelUs, getWaitUs, MARGIN_US, PATIENCE_US, type Query } from './query';
+import { GAP_US, getWaitUs, type Query } from './query';
 
 /** A request and all its messages have ended by the time that this many more users have come. */
 const KEPT_CALLS = 40;
 
 /**
- * `late`: the answer arrived after its user had left. Then `backlog`: wait and work alone took too long, although
- * the work was set to exactly one gap before the user came, and `travel`: they didn't, and the work was shorter
- * than the margin.
- * `had time`: it was skipped, although its answer would have come in time if it had been started instead.
+ * `late`: the answer arrived after its user had left. Then `backlog`: it had waited in the queue, although the work was
+ * set to exactly one gap before the user came.
  */
-export type DeadlinesTag = Status | 'late' | 'backlog' | 'travel' | 'had time';
+export type DeadlinesTag = Status | 'late' | 'backlog';
 
 export interface HeldQuery {
   readonly call: number;
@@ -38,15 +36,9 @@ export interface DeadlinesFacts {
 
 function listCauses(query: Query): DeadlinesTag[] {
   const { turn, reply, request, leftUs } = query;
-  if (!turn || reply?.end?.type !== 'delivered') return [];
-  const waitUs = getWaitUs(query);
-  if (reply.sent.kind === 'rejection')
-    return getTravelUs(request) + waitUs + turn.workUs + getTravelUs(reply) < PATIENCE_US ? ['had time'] : [];
-  if (leftUs === null) return [];
-  const isBacklog =
-    turn.workUs === GAP_US && turn.workSinceUs <= request.sent.at && waitUs + GAP_US >= PATIENCE_US;
-  const isTravel = turn.workUs < MARGIN_US && waitUs + turn.workUs < PATIENCE_US;
-  return ['late', ...(isBacklog ? (['backlog'] as const) : []), ...(isTravel ? (['travel'] as const) : [])];
+  if (!turn || reply?.end?.type !== 'delivered' || reply.sent.kind !== 'answer' || leftUs === null) return [];
+  const isBacklog = turn.workUs === GAP_US && turn.workSinceUs <= request.sent.at && getWaitUs(query) > 0;
+  return isBacklog ? ['late', 'backlog'] : ['late'];
 }
 
 /** Creates a judge for a database with one worker, which takes the oldest request first. */

@@ -1,8 +1,11 @@
 /** The scene of a running database. Each user stands at their request on the belt, which stays when they leave. */
 
 import type { Mark, Point, SceneRun } from '#/engine/contracts';
+import { getRunParams } from '#/engine/contracts/selectors';
 import type { RunningSystem, Status } from '#/engine/running/running-system';
+import { formatDuration } from '#/engine/text';
 import { ANSWER, drawBelt, drawNote, drawText, REQUEST } from '../../../service/load-marks';
+import type { CascadeParams } from '../../types';
 import type { DeadlinesFacts, HeldQuery } from './deadlines-judge';
 import { QUEUE_CAPACITY } from './query';
 
@@ -12,7 +15,7 @@ const NAMES = ['Ann', 'Ben', 'Kim', 'Leo', 'Cem', 'Ivy', 'Dan', 'Raj'];
 const USER_TEXTS: Readonly<Partial<Record<Status, string>>> = {
   right: 'served',
   error: 'rejected',
-  unknown: 'gave up',
+  unknown: 'timed out',
 };
 
 function drawQuery({ call, hasLeft }: HeldQuery, [x, y]: Point): Mark[] {
@@ -54,11 +57,16 @@ function drawDatabase({ held }: DeadlinesFacts, { at, view }: SceneRun): Mark[] 
   ];
 }
 
+function describeCheck({ view }: SceneRun): string {
+  const { propagatesDeadline, minRemainingUs } = getRunParams<CascadeParams>(view);
+  return propagatesDeadline ? `skips at ${formatDuration(minRemainingUs)} left` : 'skips nothing';
+}
+
 export const deadlinesScene: RunningSystem<DeadlinesFacts>['scene'] = {
   size: [400, 180],
 
   place: () => ({
-    users: { at: [30, 86], shape: 'none', size: [44, 44] },
+    users: { at: [36, 86], shape: 'none', size: [44, 44] },
     database: { at: [264, 86], shape: 'box', size: [268, 118] },
   }),
 
@@ -80,8 +88,9 @@ export const deadlinesScene: RunningSystem<DeadlinesFacts>['scene'] = {
         tone: isServed ? 'ok' : 'waiting',
       }),
       ...drawDatabase(facts, run),
-      { type: 'token', at: [144, 164], look: 'ghost', tone: 'waiting', width: 16, height: 16 },
-      drawNote(undefined, [158, 164], 'its user has left', { align: 'start', alt: '' }),
+      { type: 'token', at: [12, 164], look: 'ghost', tone: 'waiting', width: 16, height: 16 },
+      drawNote(undefined, [26, 164], 'its user has left', { align: 'start', alt: '' }),
+      drawNote(undefined, [396, 164], describeCheck(run), { align: 'end' }),
     ];
   },
 

@@ -151,28 +151,12 @@ function listClaims(
   ];
 }
 
-function listCauses({
-  request,
-  reply,
-  isAnswered,
-  isFull,
-  left,
-  setting,
-  waitUs,
-  workUs,
-  travelUs,
-}: Queries[number]) {
+function listCauses({ request, reply, isAnswered, left, setting, waitUs, workUs }: Queries[number]) {
   const isDelivered = reply?.fate === 'delivered';
   const isLate = isDelivered && isAnswered && left;
   return Object.entries({
     late: isLate,
-    backlog:
-      isLate &&
-      workUs === 200 * ms &&
-      Number(setting?.at) <= Number(request?.sent.at) &&
-      waitUs + workUs >= second,
-    travel: isLate && workUs < MARGIN_US && waitUs + workUs < second,
-    'had time': isDelivered && !isAnswered && !isFull && waitUs + workUs + travelUs < second,
+    backlog: isLate && workUs === 200 * ms && Number(setting?.at) <= Number(request?.sent.at) && waitUs > 0,
   }).flatMap(([tag, isTrue]) => (isTrue ? tag : []));
 }
 
@@ -211,7 +195,7 @@ describe('the judge of a database', () => {
   });
 
   it('says only what the raw trace shows, in its tags, numbers, queue and sentences', () => {
-    checkOutcomes(runs, ['late', 'backlog', 'travel', 'had time'], ({ trace, outcomes, params }) => {
+    checkOutcomes(runs, ['late', 'backlog'], ({ trace, outcomes, params }) => {
       const queries = readQueries(trace);
       return (outcome) => {
         const query =

@@ -39,7 +39,7 @@ export const deadlines: RunningSystem<DeadlinesFacts, DeadlinesTag> = {
   scene: deadlinesScene,
   lanes: LINK,
   clientGroups: [{ label: 'Users', nodes: ['users'] }],
-  statusNames: { right: 'served', error: 'rejected', unknown: 'gave up' },
+  statusNames: { right: 'served', error: 'rejected', unknown: 'timed out' },
   gapUs: GAP_US,
   recentCount: 10,
   getRequests: () => [{ node: 'users', op: { f: 'call' } }],
