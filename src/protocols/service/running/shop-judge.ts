@@ -1,24 +1,23 @@
 /** Judges a shop that keeps running: how each visit ends, and whose card is charged without a confirmation. */
 
 import { asMessage } from '#/engine/contracts/selectors';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Params } from '#/engine/sim';
 import { second } from '#/engine/units';
 import type { ServiceMessages } from '../types';
 import { explainVisit } from './explain-visit';
-import { createMessageLog } from './message-log';
 import { type BreakerFacts, type Call, type Ending, THREADS, type Visit } from './visit';
 
-/** A visit and all its messages have ended by then. */
-const KEPT_US = 10 * second;
+/** A visit and all its messages have ended by then, also if a check doubles one of the times. */
+const KEPT_US = 15 * second;
 const CLOSED: BreakerFacts = { mode: 'closed', previousMode: 'closed', sinceUs: 0, isReset: false };
 
 /**
  * `full`: no thread was free. Then, with a closed breaker, `slow`: all the calls that blocked a thread succeeded.
- * `reset`: Payments was down or they all timed out, and the breaker would have stopped them but for a crash of the shop.
- * `open`: the breaker refused a payment. Then `payments-up`: Payments was running, and its link wasn't cut.
+ * `open`: the breaker refused a payment. `spared`: the menu was shown while the breaker wasn't closed.
  */
-export type ShopTag = Status | Ending | 'slow' | 'reset' | 'payments-up';
+export type ShopTag = Status | Ending | 'slow' | 'spared';
 
 export interface ShopFacts {
   /** For each thread, whether it waits for Payments. */
@@ -34,13 +33,10 @@ function getStatus({ isPayment }: Visit, ending: Ending): Status {
   return isPayment && (ending === 'late' || ending === 'silence') ? 'unknown' : 'error';
 }
 
-function listCauses({ arrival }: Visit, ending: Ending): ShopTag[] {
-  if (ending === 'open' && arrival?.isPaymentsUp) return ['payments-up'];
-  if (ending !== 'full' || arrival?.breaker?.mode !== 'closed') return [];
-  const { calls, breaker } = arrival;
-  if (calls.every(({ end }) => end?.reason === 'reply')) return ['slow'];
-  const areFailing = !arrival.isPaymentsUp || calls.every(({ end }) => end?.reason === 'timeout');
-  return breaker.isReset && areFailing ? ['reset'] : [];
+function listCauses({ arrival, isPayment }: Visit, ending: Ending): ShopTag[] {
+  if (!arrival?.breaker) return [];
+  if (arrival.breaker.mode !== 'closed') return ending === 'answer' && !isPayment ? ['spared'] : [];
+  return ending === 'full' && arrival.calls.every(({ end }) => end?.reason === 'reply') ? ['slow'] : [];
 }
 
 export function createShopJudge(
@@ -48,7 +44,7 @@ export function createShopJudge(
   report: (outcome: Outcome<ShopTag>) => void,
 ): RunningJudge<ShopFacts> {
   const visits = new Map<string, Visit>();
-  const logMessage = createMessageLog();
+  const ledger = new Ledger(() => null);
   const threads: (Call | null)[] = Array.from({ length: THREADS }, () => null);
   let facts: ShopFacts = { threads: threads.map(Boolean), endings: {}, unconfirmedCount: 0 };
   let breaker = CLOSED;
@@ -109,11 +105,11 @@ export function createShopJudge(
     });
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
+  function onSent(message: LoggedMessage): void {
+    const { sent } = message;
     const { kind, body } = asMessage<ServiceMessages>(sent);
     if (kind === 'score') return;
     const visit = visits.get(body.call) as Visit;
-    const message = logMessage(sent);
     if (kind === 'lookup') {
       const isProbe = breaker.mode === 'half-open';
       visit.call = { startUs: sent.at, messages: [message], end: null, work: 'none', workEnd: null, isProbe };
@@ -129,8 +125,7 @@ export function createShopJudge(
     }
   }
 
-  function onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {
-    const message = logMessage(end);
+  function onMessageEnd(message: LoggedMessage, end: EntryOf<'delivered' | 'dropped'>): void {
     const { kind, body } = asMessage<ServiceMessages>(message.sent);
     if (end.type === 'dropped' && kind === 'request') setEnding(end.from, 'silence');
     if (end.type === 'dropped' || kind === 'score') return;
@@ -169,8 +164,9 @@ export function createShopJudge(
 
   return {
     onEntry(entry) {
-      if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onMessageEnd(entry);
+      const message = ledger.read(entry);
+      if (message?.end) onMessageEnd(message, message.end);
+      else if (message) onSent(message);
       else if (entry.type === 'invoked') onInvoked(entry);
       else if (entry.type === 'crashed') onCrashed(entry);
       else if (entry.type === 'restarted') isPaymentsRunning ||= entry.node === 'payments';

@@ -1,24 +1,22 @@
 /** Judges a database whose users leave after a while: who gets an answer in time, and which work is wasted. */
 
 import { asMessage } from '#/engine/contracts/selectors';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros, Params } from '#/engine/sim';
-import { createMessageLog } from '../../../service/running/message-log';
 import { TIMEOUT_TIMER, WORK_TIMER } from '../../calls';
 import type { CascadeMessages } from '../../types';
 import { explainQuery } from './explain-query';
-import { GAP_US, getTravelUs, getWaitUs, MARGIN_US, PATIENCE_US, type Query } from './query';
+import { GAP_US, getWaitUs, type Query } from './query';
 
 /** A request and all its messages have ended by the time that this many more users have come. */
 const KEPT_CALLS = 40;
 
 /**
- * `late`: the answer arrived after its user had left. Then `backlog`: wait and work alone took too long, although
- * the work was set to exactly one gap before the user came, and `travel`: they didn't, and the work was shorter
- * than the margin.
- * `had time`: it was skipped, although its answer would have come in time if it had been started instead.
+ * `late`: the answer arrived after its user had left. Then `backlog`: it had waited in the queue, although the work was
+ * set to exactly one gap before the user came.
  */
-export type DeadlinesTag = Status | 'late' | 'backlog' | 'travel' | 'had time';
+export type DeadlinesTag = Status | 'late' | 'backlog';
 
 export interface HeldQuery {
   readonly call: number;
@@ -38,15 +36,9 @@ export interface DeadlinesFacts {
 
 function listCauses(query: Query): DeadlinesTag[] {
   const { turn, reply, request, leftUs } = query;
-  if (!turn || reply?.end?.type !== 'delivered') return [];
-  const waitUs = getWaitUs(query);
-  if (reply.sent.kind === 'rejection')
-    return getTravelUs(request) + waitUs + turn.workUs + getTravelUs(reply) < PATIENCE_US ? ['had time'] : [];
-  if (leftUs === null) return [];
-  const isBacklog =
-    turn.workUs === GAP_US && turn.workSinceUs <= request.sent.at && waitUs + GAP_US >= PATIENCE_US;
-  const isTravel = turn.workUs < MARGIN_US && waitUs + turn.workUs < PATIENCE_US;
-  return ['late', ...(isBacklog ? (['backlog'] as const) : []), ...(isTravel ? (['travel'] as const) : [])];
+  if (!turn || reply?.end?.type !== 'delivered' || reply.sent.kind !== 'answer' || leftUs === null) return [];
+  const isBacklog = turn.workUs === GAP_US && turn.workSinceUs <= request.sent.at && getWaitUs(query) > 0;
+  return isBacklog ? ['late', 'backlog'] : ['late'];
 }
 
 /** Creates a judge for a database with one worker, which takes the oldest request first. */
@@ -55,7 +47,7 @@ export function createDeadlinesJudge(
   report: (outcome: Outcome<DeadlinesTag>) => void,
 ): RunningJudge<DeadlinesFacts> {
   const marginUs = params.propagatesDeadline ? Number(params.minRemainingUs) : null;
-  const logMessage = createMessageLog();
+  const ledger = new Ledger(() => null);
   const queries = new Map<number, Query>();
   let held: Query[] = [];
   let invokedId = '';
@@ -85,8 +77,8 @@ export function createDeadlinesJudge(
     query.turn = { atUs, workUs: work.us, workSinceUs: work.sinceUs };
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
-    const message = logMessage(sent);
+  function onSent(message: LoggedMessage): void {
+    const { sent } = message;
     const {
       kind,
       body: { call },
@@ -98,7 +90,6 @@ export function createDeadlinesJudge(
         call,
         request: message,
         turn: null,
-        reply: null,
         crash: null,
         leftUs: null,
       });
@@ -114,8 +105,8 @@ export function createDeadlinesJudge(
     takeTurn(query, sent.at);
   }
 
-  function onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {
-    const { kind, body } = asMessage<CascadeMessages>(logMessage(end).sent);
+  function onMessageEnd(message: LoggedMessage, end: EntryOf<'delivered' | 'dropped'>): void {
+    const { kind, body } = asMessage<CascadeMessages>(message.sent);
     const query = queries.get(body.call) as Query;
     if (end.type === 'dropped') return;
     if (kind === 'request') held.push(query);
@@ -131,8 +122,9 @@ export function createDeadlinesJudge(
 
   return {
     onEntry(entry) {
-      if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onMessageEnd(entry);
+      const message = ledger.read(entry);
+      if (message?.end) onMessageEnd(message, message.end);
+      else if (message) onSent(message);
       else if (entry.type === 'invoked') invokedId = entry.op;
       else if (entry.type === 'timer set' && entry.name.startsWith(WORK_TIMER))
         takeTurn(held[0] as Query, entry.at);

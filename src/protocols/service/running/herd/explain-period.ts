@@ -1,11 +1,11 @@
 /** Says what happened to the phones and their service in one second. */
 
 import { extent, greatest, rollups } from 'd3-array';
+import { type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { Micros } from '#/engine/sim';
 import { formatCount, formatDuration } from '#/engine/text';
 import { MAX_SILENCE_US } from '../../live-scores';
-import { type LoggedMessage, listEntries } from '../message-log';
 import {
   type Call,
   hasArrived,
@@ -109,10 +109,10 @@ function explainOffline({ calls }: Period, { atUs, phones }: Ending): Explanatio
   };
 }
 
-function explainReturn({ fromUs, toUs, isFlooded }: Outage, call: Call): Explanation {
+function explainReturn({ fromUs, toUs, rejectedCount }: Outage, call: Call): Explanation {
   const wait = call.wait ? `, after a wait of ${formatDuration(call.wait.durationUs)}` : '';
   return {
-    text: `The last phone came back${wait}. Reconnecting all phones took ${formatDuration(Number(toUs) - fromUs)}, and the service rejected ${isFlooded ? 'some calls' : 'no call'}.`,
+    text: `The last phone came back${wait}. Reconnecting took ${formatDuration(Number(toUs) - fromUs)}, and the service rejected ${rejectedCount > 0 ? formatCount(rejectedCount, 'call') : 'no call'}.`,
     ...drawCalls([call]),
     marks: [
       ...(call.wait ? [markWait(call.wait)] : []),

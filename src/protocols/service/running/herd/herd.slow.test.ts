@@ -1,19 +1,27 @@
-import { cross, extent, group, max, range } from 'd3-array';
+import { extent, group, max } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { createSnapshot } from '#/engine/results/snapshot';
+import {
+  checkOutcomes,
+  crash,
+  cut,
+  heal,
+  playRuns,
+  playScript,
+  replayRun,
+  restart,
+  set,
+} from '#/engine/running/conformance.fixture';
 import type { KeptOutcome } from '#/engine/running/endless-run';
-import { playRandomly, recordSession } from '#/engine/running/random-play.fixture';
+import type { Script } from '#/engine/running/session';
 import {
   type Claim,
-  checkClaims,
   parseMs,
   type TracedMessage,
   traceMessages,
 } from '#/engine/running/trace-oracle.fixture';
-import type { Entry, HistoryEvent } from '#/engine/sim';
+import type { Entry } from '#/engine/sim';
 import { second } from '#/engine/units';
 import { liveScoresSpec } from '../../live-scores-spec';
-import { replayHistory } from '../replay-history.fixture';
 import { herd } from './herd';
 import type { HerdFacts } from './herd-judge';
 
@@ -24,32 +32,14 @@ const DESIGNS = [
 ];
 const TIME = '([\\d.]+\\sm?s)';
 
-function playOutage(seconds: number, settings: Record<string, number> = {}) {
-  const recording = recordSession(herd, DESIGNS);
-  for (const [slider, value] of Object.entries(settings))
-    recording.session.apply({ type: 'set', slider, value });
-  recording.session.apply({ type: 'crash', node: 'service' });
-  recording.waitGaps(seconds);
-  recording.session.apply({ type: 'restart', node: 'service' });
-  recording.waitGaps(24);
-  return recording;
-}
+const crashFor = (seconds: number): Script => [crash('service'), seconds, restart('service'), 24];
 
-function playCut(seconds: number) {
-  const recording = recordSession(herd, DESIGNS);
-  recording.session.apply({ type: 'cut', link: 'phones-service' });
-  recording.waitGaps(seconds);
-  recording.session.apply({ type: 'heal', link: 'phones-service' });
-  recording.waitGaps(24);
-  return recording;
-}
-
-const plays = [
-  ...range(20).map((seed) => playRandomly(herd, DESIGNS, seed)),
-  playCut(2),
-  playOutage(6),
-  playOutage(0, { cap: 500 }),
-];
+const runs = playRuns(herd, DESIGNS, 20, [
+  [cut('phones-service'), 2, heal('phones-service'), 24],
+  crashFor(6),
+  [set('crowd', 10), 12, set('crowd', 20), 24],
+  [set('cap', 500), ...crashFor(0)],
+]);
 
 const getBody = ({ sent }: TracedMessage) => sent.body as { call: string; attempt: number; number: number };
 /** Texts round to a tenth of a second. */
@@ -67,20 +57,13 @@ function readTrace(trace: readonly Entry[]) {
       ? entry
       : [],
   );
-  const caps = trace.flatMap(({ id, ...entry }) =>
-    entry.type === 'command' && entry.command.verb === 'set' && entry.command.param === 'backoffCapUs'
-      ? { id, capUs: Number(entry.command.value) }
-      : [],
-  );
   const calls = ofKind('request').map((message) => {
     const timer = trace[trace[message.sent.cause]?.cause ?? -1];
     const wait = timer?.type === 'timer set' && timer.name === getBody(message).call ? timer : undefined;
-    const capUs = caps.findLast(({ id }) => id < Number(wait?.id))?.capUs;
     return {
       ...message,
       ...getBody(message),
       wait,
-      capUs,
       isRejected: rejectedIds.has(message.end?.id ?? -1),
     };
   });
@@ -104,8 +87,10 @@ function readTrace(trace: readonly Entry[]) {
       outage.peak = Math.max(outage.peak, offline.size);
       if (offline.size === 0) outage.to = step;
     }
-    const isFlooded = [...rejectedIds].some((id) => id > Number(outage?.from.id) && id < beforeId);
-    return { offline: [...offline.values()], outage, isFlooded };
+    const rejectedCount = [...rejectedIds].filter(
+      (id) => id > Number(outage?.from.id) && id < beforeId,
+    ).length;
+    return { offline: [...offline.values()], outage, rejectedCount };
   }
   const scores = ofKind('score').filter(
     (message) => getBody(message).number > 0 && message.fate === 'delivered',
@@ -130,7 +115,7 @@ function rebuildSecond(read: ReturnType<typeof readTrace>, { id }: KeptOutcome) 
   const rejected = calls.filter(({ isRejected }) => isRejected);
   const moments = [...group(arrived, ({ end }) => end?.at).values()];
   const hasScore = read.scores.some(endsInside);
-  const { offline, outage, isFlooded } = read.getState(to.id);
+  const { offline, outage, rejectedCount } = read.getState(to.id);
   const waiting = offline.filter(({ mode }) => mode === 'waiting');
   const hasReturned = Number(outage?.to?.entry.at) > from.at;
   const lastCall = read.calls.findLast(({ call, sent }) => call === outage?.to?.phone && sent.id < to.id);
@@ -199,22 +184,21 @@ function rebuildSecond(read: ReturnType<typeof readTrace>, { id }: KeptOutcome) 
       (time = '0 ms') => [expect(hasReturned).toBe(true), expectTime(time, lastCall?.wait?.delayUs ?? 0)],
     ],
     [
-      new RegExp(`Reconnecting all phones took ${TIME}`),
+      new RegExp(`Reconnecting took ${TIME}`),
       (time) => expectTime(time, Number(outage?.to?.entry.at) - Number(outage?.from.at)),
     ],
-    [/the service rejected (some calls|no call)/, (what) => expect(what === 'some calls').toBe(isFlooded)],
+    [/the service rejected (\d+|no) calls?/, (count) => expect(Number(count) || 0).toBe(rejectedCount)],
     [/Scores arrived, and all 20 phones were online/, () => expect([hasScore, offline]).toEqual([true, []])],
   ];
   const tags = Object.entries({
     right: rejected.length === 0 && hasScore && offline.length === 0,
     error: rejected.length === 0 && (!hasScore || offline.length > 0),
     wrong: rejected.length > 0,
-    'no crash':
-      rejected.length > 0 &&
-      !read.crashes.some((crash) => crash.id < to.id && crash.at >= Number(outage?.from.at) - 2 * second),
-    'low cap': rejected.some(({ attempt, capUs }) => attempt > 1 && Number(capUs) < 2 * second),
-    'was flooded': isFlooded,
-    'calm return': hasReturned && outage?.peak === 20 && !isFlooded,
+    'first wave': rejected.some(({ wait }) => !wait),
+    'later wave': rejected.some(({ wait }) => wait),
+    'was flooded': rejectedCount > 0,
+    'spread return': hasReturned && outage?.peak === 20 && rejectedCount < 5,
+    'calm return': hasReturned && outage?.peak === 20 && rejectedCount === 0,
   }).flatMap(([tag, isTrue]) => (isTrue ? tag : []));
   const numbers = {
     bar: {
@@ -225,6 +209,7 @@ function rebuildSecond(read: ReturnType<typeof readTrace>, { id }: KeptOutcome) 
     offline: offline.length,
     waiting: waiting.length,
     held: countHeld(to.id),
+    latest: rejectedCount,
     outage: outage ? Math.round(((outage.to?.entry ?? to).at - outage.from.at) / second) : null,
     calls: read.calls.filter(({ sent }) => sent.id < to.id).length,
     rejected: read.calls.filter(({ isRejected, end }) => isRejected && Number(end?.id) < to.id).length,
@@ -235,61 +220,68 @@ function rebuildSecond(read: ReturnType<typeof readTrace>, { id }: KeptOutcome) 
 describe('the judge of a herd', () => {
   it('counts the calls, rejections and offline phones that the spec finds in the whole history', () => {
     const spec = { ...liveScoresSpec, requests: { ...liveScoresSpec.requests, ignoredOps: ['watch'] } };
-    for (const [{ session, runs }, [row, { params }]] of cross(plays, DESIGNS.entries())) {
-      const state = replayHistory(herd, params, runs[row]?.trace ?? [], session.nowUs);
-      const facts = session.runs[row]?.getMoment().facts as HerdFacts;
-      expect(spec.measure(createSnapshot(herd.scenario, herd.module, spec, state, false))).toMatchObject({
+    for (const run of runs) {
+      const snapshot = replayRun(herd, spec, run);
+      const judge = herd.createJudge(run.params, () => {});
+      for (const entry of run.trace) judge.onEntry(entry);
+      const facts = judge.getFacts();
+      expect(spec.measure(snapshot)).toMatchObject({
         calls: facts.callCount,
         callsWithoutRoom: facts.rejectedCount,
         offline: facts.phones.filter((mode) => mode !== 'online').length,
       });
-      const isRejection = (event: HistoryEvent) =>
-        event.type === 'recorded' && event.record.kind === 'effect' && event.record.name === 'no room';
-      const outcomes = [...(runs[row]?.outcomes.keys() ?? [])];
+      const outcomes = [...run.outcomes.keys()];
       const isFlooded = ({ startUs, endUs }: KeptOutcome) =>
-        state.history.some((event) => isRejection(event) && event.at > startUs && event.at <= endUs);
+        snapshot.effects.some(({ name, at }) => name === 'no room' && at > startUs && at <= endUs);
       expect(outcomes.map(({ status }) => status === 'wrong')).toEqual(outcomes.map(isFlooded));
     }
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    const seen = new Set<string>();
-    const known = new Set(['no crash', 'low cap', 'was flooded', 'calm return']);
-    for (const { trace, outcomes } of plays.flatMap(({ runs }) => runs)) {
-      const read = readTrace(trace);
-      for (const [outcome, text] of outcomes) {
-        const { claims, tags, numbers } = rebuildSecond(read, outcome);
-        const facts = outcome.moment.facts as HerdFacts;
-        const readGauge = (id: string) => herd.gauges[id]?.read(facts, outcome.endUs).value;
-        expect([outcome.status, outcome.listTags(), outcome.explain().text]).toEqual([tags[0], tags, text]);
-        expect({
-          bar: facts.chart.at(-2),
-          offline: facts.phones.filter((mode) => mode !== 'online').length,
-          waiting: facts.phones.filter((mode) => mode === 'waiting').length,
-          held: facts.heldCount,
-          outage: readGauge('outage'),
-          calls: readGauge('calls'),
-          rejected: readGauge('rejected'),
-        }).toEqual(numbers);
-        checkClaims(text, claims, seen);
-        for (const tag of tags) seen.add(tag);
-        for (const [pattern] of claims) known.add(pattern.source);
-      }
-    }
-    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
+    checkOutcomes(
+      runs,
+      ['first wave', 'later wave', 'was flooded', 'spread return', 'calm return'],
+      ({ trace, outcomes }) => {
+        const read = readTrace(trace);
+        return (outcome) => {
+          const { claims, tags, numbers } = rebuildSecond(read, outcome);
+          const facts = outcome.moment.facts as HerdFacts;
+          const readGauge = (id: string) => herd.gauges[id]?.read(facts, outcome.endUs).value;
+          expect(outcome.explain().text).toBe(outcomes.get(outcome));
+          expect({
+            bar: facts.chart.at(-2),
+            offline: facts.phones.filter((mode) => mode !== 'online').length,
+            waiting: facts.phones.filter((mode) => mode === 'waiting').length,
+            held: facts.heldCount,
+            outage: readGauge('outage'),
+            latest: readGauge('latest'),
+            calls: readGauge('calls'),
+            rejected: readGauge('rejected'),
+          }).toEqual(numbers);
+          return { tags, claims };
+        };
+      },
+    );
   });
 });
 
 it.each([0, 1, 3, 6, 12])(
   'rejects fewer calls with jitter than without, after an outage of %i s',
   (seconds) => {
-    const counts = playOutage(seconds).session.runs.map(
+    const counts = playScript(herd, DESIGNS, crashFor(seconds)).session.runs.map(
       (run) => (run.getMoment().facts as HerdFacts).rejectedCount,
     );
     expect(counts.slice(0, 2)).toEqual([30, 30]);
     expect(counts[2]).toBeLessThan(20);
   },
 );
+
+it.each([0, 5, 10, 15, 20])('drops %i phones every 10 s, and says whether they fit', (crowd) => {
+  const { session } = playScript(herd, DESIGNS.slice(0, 1), [set('crowd', crowd), 30]);
+  const { callCount, rejectedCount } = session.runs[0]?.getMoment().facts as HerdFacts;
+  expect(callCount - rejectedCount).toBe(3 * crowd);
+  expect(herd.sliders.crowd?.describeLimit?.({ crowd }).isCrossed).toBe(rejectedCount > 0);
+});
 
 it('says that the cap is too low exactly where it is shorter than the work for all phones', () => {
   const { users, workUs } = herd.scenario.params as { users: number; workUs: number };

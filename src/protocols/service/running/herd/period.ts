@@ -1,7 +1,7 @@
 /** What the judge of a herd of phones keeps of one second. */
 
+import type { LoggedMessage } from '#/engine/running/ledger';
 import type { Micros } from '#/engine/sim';
-import type { LoggedMessage } from '../message-log';
 
 export const PHONE_COUNT = 20;
 /** How many calls the service holds, with the one in progress. */
@@ -13,16 +13,13 @@ export const RESET_NUMBER = 0;
 export interface Wait {
   readonly fromUs: Micros;
   readonly durationUs: Micros;
-  /** The cap that held when the phone chose it. */
-  readonly capUs: Micros;
 }
 
 export interface Call {
   readonly request: LoggedMessage;
-  readonly isRetry: boolean;
   /** What came before it. Null if the phone called at once. */
   readonly wait: Wait | null;
-  reply: LoggedMessage | null;
+  reply?: LoggedMessage;
 }
 
 export type Phone =
@@ -36,7 +33,7 @@ export interface Outage {
   readonly fromUs: Micros;
   readonly toUs: Micros | null;
   readonly isTotal: boolean;
-  readonly isFlooded: boolean;
+  readonly rejectedCount: number;
 }
 
 export interface Period {
