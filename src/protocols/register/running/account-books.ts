@@ -3,10 +3,11 @@
  * answer is right if it rests on the balance that the books had then.
  */
 
+import type { LoggedMessage } from '#/engine/running/ledger';
 import type { Entry } from '#/engine/sim';
 import { type Cell, getLatestVersion, isAfter } from '../cell';
 import type { Receipt } from '../edits';
-import type { LoggedMessage, LoggedRequest } from './request-log';
+import type { LoggedRequest } from './request-log';
 
 /** An approved request, with the updates that carried its balance to other replicas. */
 export interface Payment {

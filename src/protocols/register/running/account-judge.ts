@@ -1,6 +1,7 @@
 /** Judges an account that keeps running. An answer shows the balance, and is wrong unless a single copy would show it. */
 
 import { asMessage } from '#/engine/contracts/selectors';
+import type { LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Params } from '#/engine/sim';
 import { second } from '#/engine/units';
@@ -11,7 +12,7 @@ import type { RegisterMessages, ReplicaRecord } from '../types';
 import { AccountBooks, type Decision, isWrong } from './account-books';
 import { explainOverwrite, explainPayment } from './explain-account';
 import { findOnlyObstacle, type Obstacle } from './read-round';
-import { type Completion, type LoggedMessage, type LoggedRequest, RequestLog } from './request-log';
+import { type Completion, isDeliveredBefore, type LoggedRequest, RequestLog } from './request-log';
 
 /** Every message of a request has ended by then. */
 const KEPT_US = 3 * second;
@@ -60,8 +61,10 @@ export function createAccountJudge(
   /** Returns the writer of the newest copy that a replica has, or has been told of for a request. */
   function findBase(request: LoggedRequest, entry: Entry): Decision | null {
     const replies = request.messages.filter(
-      ({ sent, end, isIgnored }) =>
-        sent.kind === 'value' && end?.type === 'delivered' && end.id < entry.id && !isIgnored,
+      (message) =>
+        message.sent.kind === 'value' &&
+        isDeliveredBefore(message, entry) &&
+        !request.ignored.includes(message),
     );
     return replies.reduce((newest, reply) => {
       const other = carried.get(reply);

@@ -1,12 +1,12 @@
-import { range, sum } from 'd3-array';
+import { sum } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import { checkLinearizable } from '#/engine/checkers/linearizable/check-linearizable';
 import type { HistoryOperation } from '#/engine/checkers/operation-history';
+import { checkOutcomes, listSeeds } from '#/engine/running/conformance.fixture';
 import type { KeptOutcome } from '#/engine/running/endless-run';
 import { playRandomly, type RecordedRun } from '#/engine/running/random-play.fixture';
 import {
   type Claim,
-  checkClaims,
   checkLimit,
   checkOperations,
   listOfCall,
@@ -27,7 +27,7 @@ const DESIGNS = [
   { params: { policy: 'paxos' } },
   { params: { policy: 'unanimous' } },
 ];
-const SEEDS = range(120);
+const SEEDS = listSeeds(120);
 
 /** Deposits as large as withdrawals often cancel out, which the usual amounts hardly ever do. */
 const withEqualAmounts: typeof account = {
@@ -253,20 +253,20 @@ function listRequestClaims(run: RecordedRun, op: OperationRecord, all: readonly 
 }
 
 describe('the explanations of an account', () => {
-  it('say only what the raw trace shows, at once and later', () => {
-    const seen = new Set<string>();
-    const known = new Set<string>();
-    for (const run of plays.flatMap(({ runs }) => runs)) {
-      const [operations, messages] = [extractOperations(run.trace), traceMessages(run.trace)];
-      for (const [outcome, firstText] of run.outcomes) {
-        const op = operations.find(({ id }) => id === outcome.id);
-        const claims = op ? listRequestClaims(run, op, messages) : listOverwriteClaims(run, outcome);
-        for (const text of new Set([firstText, outcome.explain().text])) checkClaims(text, claims, seen);
-        for (const [pattern] of claims) known.add(pattern.source);
-      }
-    }
-    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
-  });
+  it('say only what the raw trace shows, at once and later', () =>
+    checkOutcomes(
+      plays.flatMap(({ runs }) => runs),
+      [],
+      (run) => {
+        const [operations, messages] = [extractOperations(run.trace), traceMessages(run.trace)];
+        return (outcome) => {
+          const op = operations.find(({ id }) => id === outcome.id);
+          const claims = op ? listRequestClaims(run, op, messages) : listOverwriteClaims(run, outcome);
+          // The other tests check the statuses.
+          return { tags: outcome.listTags(), claims };
+        };
+      },
+    ));
 });
 
 it('takes each outcome from its operation', () => plays.flatMap(({ runs }) => runs).forEach(checkOperations));

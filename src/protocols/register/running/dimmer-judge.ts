@@ -9,18 +9,13 @@
 
 import { greatest } from 'd3-array';
 import { asMessage } from '#/engine/contracts/selectors';
+import type { LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { EntryOf } from '#/engine/sim';
 import { type Cell, readCell } from '../cell';
 import type { RegisterMessages } from '../types';
 import { explainRequest, type Proof, type ReadVerdict } from './explain-dimmer';
-import {
-  type Completion,
-  findMessage,
-  type LoggedMessage,
-  type LoggedRequest,
-  RequestLog,
-} from './request-log';
+import { type Completion, findMessage, type LoggedRequest, RequestLog } from './request-log';
 
 export const SERVERS = ['A', 'B'];
 export const HOMES = { alice: 'A', carol: 'A', bob: 'B' };

@@ -1,11 +1,17 @@
-import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import { checkLinearizable } from '#/engine/checkers/linearizable/check-linearizable';
-import { playRandomly, recordSession } from '#/engine/running/random-play.fixture';
-import type { Change } from '#/engine/running/session';
+import {
+  checkOutcomes,
+  crash,
+  cut,
+  playRuns,
+  playScript,
+  REPAIR,
+  restart,
+} from '#/engine/running/conformance.fixture';
+import type { Script } from '#/engine/running/session';
 import {
   type Claim,
-  checkClaims,
   checkLimit,
   checkOperations,
   listOfCall,
@@ -22,27 +28,17 @@ import { listFailureClaims, readCopy } from './trace-oracle.fixture';
 
 const DESIGNS = Object.values(DIMMER_DESIGNS).map((params) => ({ params }));
 
-/** @param steps A number waits for that many milliseconds. */
-function play(...steps: (Change | number)[]) {
-  const recording = recordSession(dimmer, DESIGNS);
-  for (const step of steps) {
-    if (typeof step === 'number') recording.wait(step * ms);
-    else recording.session.apply(step);
-  }
-  return recording;
-}
-
-const crash = (node: string): Change => ({ type: 'crash', node });
-const restart = (node: string): Change => ({ type: 'restart', node });
-const cut: Change = { type: 'cut', link: 'A-B' };
+/** Turns waits in milliseconds into gaps. */
+const toGaps = (...steps: Script): Script =>
+  steps.map((step) => (typeof step === 'number' ? (step * ms) / dimmer.gapUs : step));
 
 /** Both servers save 1, unread and without “done”. Then Carol reads 2, Bob reads 1, and Carol reads 2 again. */
-const lateWrite = play(
+const LATE_WRITE = toGaps(
   30,
   crash('A'),
   40,
   crash('B'),
-  cut,
+  cut('A-B'),
   200,
   restart('A'),
   restart('B'),
@@ -52,9 +48,8 @@ const lateWrite = play(
   restart('A'),
   1000,
 );
-const longCut = play(500, cut, 8000, crash('A'), 8000, { type: 'repair' }, 1000);
-const plays = [lateWrite, longCut, ...range(48).map((seed) => playRandomly(dimmer, DESIGNS, seed))];
-const allRuns = plays.flatMap(({ runs }) => runs);
+const LONG_CUT = toGaps(500, cut('A-B'), 8000, crash('A'), 8000, REPAIR, 1000);
+const allRuns = playRuns(dimmer, DESIGNS, 48, [LATE_WRITE, LONG_CUT]);
 
 const isAnsweredRead = ({ f, outcome }: OperationRecord) => f === 'read' && outcome === 'ok';
 const getValue = ({ f, value, observation }: OperationRecord) =>
@@ -95,16 +90,16 @@ describe('the judge of the dimmer', () => {
         wrongCount++;
       }
     }
-    expect(wrongCount).toBeGreaterThan(plays.length);
+    expect(wrongCount).toBeGreaterThan(allRuns.length / DESIGNS.length);
   });
 
   it('finds no wrong read if B forwards', () => {
-    for (const { runs } of plays)
-      expect([...(runs[2]?.outcomes.keys() ?? [])].map(({ status }) => status)).not.toContain('wrong');
+    for (const { outcomes } of allRuns.filter(({ row }) => row === 2))
+      expect([...outcomes.keys()].map(({ status }) => status)).not.toContain('wrong');
   });
 
   it('lets a write without “done” take effect after a later write, but only once', () => {
-    const { trace = [], outcomes = [] } = lateWrite.runs[1] ?? {};
+    const { trace = [], outcomes = [] } = playScript(dimmer, DESIGNS, LATE_WRITE).runs[1] ?? {};
     const statuses = new Map([...outcomes].map(([{ id, status }]) => [id, status]));
     const reads = extractOperations(trace).filter(isAnsweredRead).slice(0, 3);
     expect(reads.map((read) => `${getValue(read)} ${statuses.get(read.id)}`)).toEqual([
@@ -241,17 +236,12 @@ function listClaims({ trace, history, messages }: Evidence, op: OperationRecord,
 }
 
 describe('the explanations of the dimmer', () => {
-  it('say only what the raw trace shows, at once and later, and show what a goal asks for', () => {
-    const seen = new Set<string>();
-    const known = new Set<string>();
-    for (const { trace, outcomes } of allRuns) {
+  it('say only what the raw trace shows, at once and later, and show what a goal asks for', () =>
+    checkOutcomes(allRuns, [], ({ trace, outcomes }) => {
       const evidence = { trace, history: extractOperations(trace), messages: traceMessages(trace) };
-      for (const [outcome, firstText] of outcomes) {
+      return (outcome) => {
         const op = evidence.history.find(({ id }) => id === outcome.id) as OperationRecord;
-        const claims = listClaims(evidence, op, outcome.status);
-        for (const text of new Set([firstText, outcome.explain().text])) checkClaims(text, claims, seen);
-        for (const [pattern] of claims) known.add(pattern.source);
-
+        const firstText = outcomes.get(outcome) ?? '';
         const tags = outcome.listTags();
         const [, missed] = /had read (\d+) before .* could do that/.exec(firstText) ?? [];
         expect(tags.includes('back despite done')).toBe(
@@ -259,10 +249,9 @@ describe('the explanations of the dimmer', () => {
         );
         expect(tags.includes('overtaken')).toBe(firstText.includes('asked before the “done”'));
         expect(tags.includes('needless error')).toBe(firstText.includes('was up to date'));
-      }
-    }
-    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
-  });
+        return { tags, claims: listClaims(evidence, op, outcome.status) };
+      };
+    }));
 });
 
 it('says that the timeout is crossed exactly where the delay makes a request fail', () =>

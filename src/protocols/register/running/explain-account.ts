@@ -1,5 +1,6 @@
 /** Says why a request to the account ended as it did. Every fact is from that request's messages, or from the books. */
 
+import { type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { Entry } from '#/engine/sim';
 import { capitalize, formatCount, formatDuration, formatList } from '#/engine/text';
@@ -7,13 +8,7 @@ import { second } from '#/engine/units';
 import { readCell } from '../cell';
 import { type AccountBooks, type Decision, type Gap, isWrong, type Payment } from './account-books';
 import { describeMissedUpdate, describeSilence, describeTimeout, listReplies } from './read-round';
-import {
-  findMessage,
-  isDeliveredBefore,
-  type LoggedMessage,
-  type LoggedRequest,
-  listEntries,
-} from './request-log';
+import { findMessage, isDeliveredBefore, type LoggedRequest } from './request-log';
 
 /** An earlier payment is drawn with a request only if it is this recent, or the request would be a sliver. */
 const MAX_DRAWN_US = 1.5 * second;

@@ -1,16 +1,11 @@
 /** Says why a request to the lamp ended as it did, from its own messages and from those of the value that it missed. */
 
+import { type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import { capitalize, formatDuration } from '#/engine/text';
 import { second } from '#/engine/units';
 import { describeMissedUpdate, describeSilence, describeTimeout } from './read-round';
-import {
-  type Completion,
-  findMessage,
-  type LoggedMessage,
-  type LoggedRequest,
-  listEntries,
-} from './request-log';
+import { type Completion, findMessage, type LoggedRequest } from './request-log';
 
 /** An earlier request is drawn with a read only if it is this recent, or the read would be a sliver. */
 const MAX_DRAWN_US = 0.8 * second;

@@ -1,6 +1,7 @@
 /** Judges a price that keeps changing. A read is stale if it misses a price that was confirmed or shown before it began. */
 
 import { asMessage } from '#/engine/contracts/selectors';
+import { type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation, Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Params } from '#/engine/sim';
 import { capitalize, formatDuration, formatList } from '#/engine/text';
@@ -15,7 +16,7 @@ import {
   listReplies,
   type Obstacle,
 } from './read-round';
-import { type Completion, findMessage, type LoggedRequest, listEntries, RequestLog } from './request-log';
+import { type Completion, findMessage, type LoggedRequest, RequestLog } from './request-log';
 
 export const FIRST_PRICE = '$10';
 const CITY_NAMES: Readonly<Record<string, string>> = {
@@ -45,7 +46,7 @@ interface ShownPrice {
   readonly cell: Cell;
   readonly client: string;
   readonly startUs: number;
-  readonly messages: LoggedRequest['messages'];
+  readonly messages: readonly LoggedMessage[];
 }
 
 /** What a read met. */
@@ -101,7 +102,7 @@ function explainStaleRead(
   hasOverlap: boolean,
 ): Explanation {
   const quorum = listQuorum(request, answer);
-  const written = listQuorum(write, (findMessage(write, 'answer') as LoggedRequest['messages'][number]).sent);
+  const written = listQuorum(write, (findMessage(write, 'answer') as LoggedMessage).sent);
   const updates = write.messages.filter(({ sent }) => sent.kind === 'store' && quorum.includes(sent.to));
   const causes = updates.map(
     (update) =>

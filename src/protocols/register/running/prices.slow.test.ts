@@ -1,10 +1,8 @@
-import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import { checkLinearizable } from '#/engine/checkers/linearizable/check-linearizable';
-import { playRandomly } from '#/engine/running/random-play.fixture';
+import { checkOutcomes, playRuns } from '#/engine/running/conformance.fixture';
 import {
   type Claim,
-  checkClaims,
   checkLimit,
   checkOperations,
   listOfCall,
@@ -35,7 +33,8 @@ const SIZES = (
     cityCount,
     system,
     designs,
-    plays: range(seedCount).map((seed) => playRandomly(system, designs, seed)),
+    seedCount,
+    runs: playRuns(system, designs, seedCount, []),
   };
 });
 
@@ -57,58 +56,53 @@ const listNewerReads = (trace: readonly Entry[], read: OperationRecord) =>
       parsePrice(observation?.value) > parsePrice(read.observation?.value),
   );
 
-describe.each(SIZES)('the judge of prices in $cityCount cities', ({ system, designs, plays }) => {
+describe.each(SIZES)('the judge of prices in $cityCount cities', ({ system, designs, seedCount, runs }) => {
   it('finds a stale read if the whole history is not linearizable, and only then if every write was answered', () => {
-    for (const { runs } of plays)
-      for (const { trace, outcomes } of runs) {
-        const operations = extractOperations(trace)
-          .filter(({ f, outcome }) => f === 'write' || outcome === 'ok')
-          .map(({ id, f, value, outcome, observation, invokedEntry, completedEntry }) => ({
-            process: id,
-            type: f,
-            value: f === 'write' ? value : (observation?.value ?? null),
-            start: invokedEntry,
-            end: outcome === 'ok' ? completedEntry : null,
-            outcome: outcome === 'open' ? 'unknown' : outcome,
-          }));
-        const { verdict } = checkLinearizable({ name: '', initial: FIRST_PRICE, operations }, 'register');
-        expect(['ok', 'violated']).toContain(verdict);
-        const isViolated = verdict === 'violated';
-        if (isViolated || listWrites(trace).every(({ outcome }) => outcome === 'ok'))
-          expect([...outcomes.keys()].some(({ status }) => status === 'wrong')).toBe(isViolated);
-      }
+    for (const { trace, outcomes } of runs) {
+      const operations = extractOperations(trace)
+        .filter(({ f, outcome }) => f === 'write' || outcome === 'ok')
+        .map(({ id, f, value, outcome, observation, invokedEntry, completedEntry }) => ({
+          process: id,
+          type: f,
+          value: f === 'write' ? value : (observation?.value ?? null),
+          start: invokedEntry,
+          end: outcome === 'ok' ? completedEntry : null,
+          outcome: outcome === 'open' ? 'unknown' : outcome,
+        }));
+      const { verdict } = checkLinearizable({ name: '', initial: FIRST_PRICE, operations }, 'register');
+      expect(['ok', 'violated']).toContain(verdict);
+      const isViolated = verdict === 'violated';
+      if (isViolated || listWrites(trace).every(({ outcome }) => outcome === 'ok'))
+        expect([...outcomes.keys()].some(({ status }) => status === 'wrong')).toBe(isViolated);
+    }
   });
 
   it('agrees with the spec on every read', () => {
     let staleCount = 0;
-    for (const [seed, { runs }] of plays.entries())
-      for (const [row, { trace, outcomes }] of runs.entries()) {
-        const writes = listWrites(trace);
-        const statuses = new Map([...outcomes.keys()].map(({ id, status }) => [id, status]));
-        for (const read of extractOperations(trace).filter(
-          ({ f, outcome }) => f === 'read' && outcome === 'ok',
-        )) {
-          const price = read.observation?.value ?? null;
-          // The spec lets a write without an answer take effect at any later time. Here, each has its version.
-          const ended = writes.map((write) =>
-            write.value === price && write.outcome === 'unknown'
-              ? { ...write, outcome: 'ok' as const }
-              : write,
-          );
-          const isStale =
-            findMissedWrite(ended, price, read) !== undefined || listNewerReads(trace, read).length > 0;
-          expect(statuses.get(read.id), `seed ${seed}, row ${row}, ${read.id}`).toBe(
-            isStale ? 'wrong' : 'right',
-          );
-          if (row === 1) expect(findMissedWrite(ended, price, read)).toBeUndefined();
-          staleCount += Number(isStale);
-        }
+    for (const [index, { row, trace, outcomes }] of runs.entries()) {
+      const writes = listWrites(trace);
+      const statuses = new Map([...outcomes.keys()].map(({ id, status }) => [id, status]));
+      for (const read of extractOperations(trace).filter(
+        ({ f, outcome }) => f === 'read' && outcome === 'ok',
+      )) {
+        const price = read.observation?.value ?? null;
+        // The spec lets a write without an answer take effect at any later time. Here, each has its version.
+        const ended = writes.map((write) =>
+          write.value === price && write.outcome === 'unknown' ? { ...write, outcome: 'ok' as const } : write,
+        );
+        const isStale =
+          findMissedWrite(ended, price, read) !== undefined || listNewerReads(trace, read).length > 0;
+        expect(statuses.get(read.id), `run ${index}, row ${row}, ${read.id}`).toBe(
+          isStale ? 'wrong' : 'right',
+        );
+        if (row === 1) expect(findMissedWrite(ended, price, read)).toBeUndefined();
+        staleCount += Number(isStale);
       }
-    expect(staleCount).toBeGreaterThan(plays.length);
+    }
+    expect(staleCount).toBeGreaterThan(seedCount);
   });
 
-  it('takes each outcome from its operation', () =>
-    plays.flatMap(({ runs }) => runs).forEach(checkOperations));
+  it('takes each outcome from its operation', () => runs.forEach(checkOperations));
 
   it('says that the timeout is crossed exactly where the delay makes a request fail', () =>
     checkLimit(system, designs, 'delay'));
@@ -227,22 +221,14 @@ function listClaims(trace: readonly Entry[], op: OperationRecord, all: readonly 
   ];
 }
 
-describe.each(SIZES)('the explanations of prices in $cityCount cities', ({ plays }) => {
-  it('say only what the raw trace shows, at once and later', () => {
-    const seen = new Set<string>();
-    const known = new Set<string>();
-    for (const { trace, outcomes } of plays.flatMap(({ runs }) => runs)) {
+describe.each(SIZES)('the explanations of prices in $cityCount cities', ({ runs }) => {
+  it('say only what the raw trace shows, at once and later', () =>
+    checkOutcomes(runs, [], ({ trace }) => {
       const [operations, messages] = [extractOperations(trace), traceMessages(trace)];
-      for (const [outcome, firstText] of outcomes) {
-        const claims = listClaims(
-          trace,
-          operations.find(({ id }) => id === outcome.id) as OperationRecord,
-          messages,
-        );
-        for (const text of new Set([firstText, outcome.explain().text])) checkClaims(text, claims, seen);
-        for (const [pattern] of claims) known.add(pattern.source);
-      }
-    }
-    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
-  });
+      return (outcome) => {
+        const op = operations.find(({ id }) => id === outcome.id) as OperationRecord;
+        // The other tests check the statuses.
+        return { tags: outcome.listTags(), claims: listClaims(trace, op, messages) };
+      };
+    }));
 });

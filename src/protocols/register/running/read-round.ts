@@ -1,9 +1,10 @@
 /** Reads from a request's messages who replied to its replica, and what kept the others from it. */
 
 import { groups } from 'd3-array';
+import type { LoggedMessage } from '#/engine/running/ledger';
 import type { Entry } from '#/engine/sim';
 import { formatDuration, formatList } from '#/engine/text';
-import { findMessage, isDeliveredBefore, type LoggedMessage, type LoggedRequest } from './request-log';
+import { findMessage, isDeliveredBefore, type LoggedRequest } from './request-log';
 
 /** `late` has arrived since. `under way` hasn't ended yet, so it may still be lost. */
 export type Obstacle = 'cut' | 'lost' | 'down' | 'overtaken' | 'late' | 'under way';
@@ -33,7 +34,7 @@ export function listReplies(request: LoggedRequest, ending: Entry): PeerReply[] 
   const [askKind, replyKind] = getExchangeKinds(request);
   const readMissing = (message: LoggedMessage): Obstacle | null => {
     if (!isDeliveredBefore(message, ending)) return readObstacle(message);
-    return message.isIgnored ? 'overtaken' : null;
+    return request.ignored.includes(message) ? 'overtaken' : null;
   };
   return request.messages
     .filter(({ sent }) => sent.kind === askKind)
