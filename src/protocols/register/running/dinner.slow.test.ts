@@ -1,10 +1,19 @@
 import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { createSnapshot } from '#/engine/results/snapshot';
-import { createEndlessSimulation, type KeptOutcome } from '#/engine/running/endless-run';
-import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
-import { type Claim, checkClaims, splitNames, traceMessages } from '#/engine/running/trace-oracle.fixture';
-import type { Entry, HistoryEvent } from '#/engine/sim';
+import {
+  checkOutcomes,
+  cut,
+  type PlayedRun,
+  playRuns,
+  playScript,
+  REPAIR,
+  replayRun,
+  set,
+} from '#/engine/running/conformance.fixture';
+import type { KeptOutcome } from '#/engine/running/endless-run';
+import { listFinalOutcomes } from '#/engine/running/random-play.fixture';
+import { type Claim, splitNames, traceMessages } from '#/engine/running/trace-oracle.fixture';
+import type { Entry } from '#/engine/sim';
 import type { Cell } from '../cell';
 import { createPlanSpec, findLostPlans } from '../edit-specs';
 import type { ReplicaRecord } from '../types';
@@ -18,21 +27,18 @@ const DISHES = ['pizza', 'sushi', 'tacos'];
 const toPerson = (turn: number) => 2 - (turn % 3);
 
 /** The phones change the plan apart, and meet again. */
-const apart = recordSession(dinner, DESIGNS);
-for (const link of ['A-B', 'B-C', 'A-C']) apart.session.apply({ type: 'cut', link });
-apart.waitGaps(6);
-apart.session.apply({ type: 'repair' });
-apart.waitGaps(12);
+const APART = [cut('A-B'), cut('B-C'), cut('A-C'), 6, REPAIR, 12];
+const runs = playRuns(dinner, DESIGNS, 24, [APART]);
 
-const plays = [apart, ...range(24).map((seed) => playRandomly(dinner, DESIGNS, seed))];
-const runs = plays.flatMap(({ session, runs: recorded }) =>
-  recorded.map((run, row) => ({
-    ...run,
-    params: DESIGNS[row]?.params ?? { merge: '' },
-    nowUs: session.nowUs,
-    wrongCount: session.runs[row]?.wrongCount,
-  })),
-);
+/** Judges a trace again, because a recording can miss an outcome that changes just as it leaves the strip. */
+function countErased({ params, trace }: PlayedRun): number {
+  let count = 0;
+  const judge = dinner.createJudge(params, ({ status }) => {
+    if (status === 'wrong') count++;
+  });
+  for (const entry of trace) judge.onEntry(entry);
+  return count;
+}
 
 const listTurns = (cell: Cell | undefined) =>
   (cell?.versions ?? []).filter(({ writer }) => writer).map(({ value }) => value as number);
@@ -178,56 +184,32 @@ function createOracle(trace: readonly Entry[], merge: string) {
 describe('the judge of a dinner plan', () => {
   it('finds exactly the erased plans that the spec finds, and none with version vectors', () => {
     for (const run of runs) {
-      const history: HistoryEvent[] = [];
-      const simulation = createEndlessSimulation(dinner, run.params, { trace: null, history });
-      for (const entry of run.trace) {
-        if (entry.type !== 'command') continue;
-        while (simulation.index < entry.event - 1) simulation.next();
-        expect(simulation.apply(entry.command, entry.at)).toBeNull();
-      }
-      while ((simulation.nextAt() ?? Infinity) <= run.nowUs) simulation.next();
-      const state = { view: simulation.view(), history, metrics: null };
-      const snapshot = createSnapshot(
-        dinner.scenario,
-        dinner.module,
-        createPlanSpec('no plan'),
-        state,
-        false,
-      );
+      const snapshot = replayRun(dinner, createPlanSpec('no plan'), run);
       const erased = listFinalOutcomes(run)
         .filter(({ status }) => status === 'wrong')
         .map(({ id }) => String(snapshot.requests.find((request) => request.id === id)?.value));
       const lost = findLostPlans(snapshot, 'no plan');
-      // A recording can miss an outcome that changes just as it leaves the strip. The count has it.
       expect(lost).toEqual(expect.arrayContaining(erased));
-      expect(run.wrongCount).toBe(lost.length);
+      expect(countErased(run)).toBe(lost.length);
       if (run.params.merge === 'siblings') expect(lost).toEqual([]);
     }
   });
 
-  it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    const seen = new Set<string>();
-    const known = new Set<string>();
-    for (const run of runs) {
-      const readOutcome = createOracle(run.trace, run.params.merge);
-      for (const [outcome, text] of run.outcomes) {
+  it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () =>
+    checkOutcomes(runs, ['older-wins', 'new-conflict'], ({ trace, params }) => {
+      const readOutcome = createOracle(trace, String(params.merge));
+      return (outcome) => {
         const { tags, claims, siblingCount, label } = readOutcome(outcome);
         const { value } = dinner.gauges.siblings?.read(outcome.moment.facts as PlanFacts, 0) ?? {};
-        expect([outcome.status, outcome.listTags(), value], text).toEqual([tags[0], tags, siblingCount]);
-        expect(outcome.explain().marks[0]?.label, text).toBe(label);
-        checkClaims(text, claims, seen);
-        for (const [pattern] of claims) known.add(pattern.source);
-      }
-    }
-    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
-  });
+        expect([value, outcome.explain().marks[0]?.label], outcome.id).toEqual([siblingCount, label]);
+        return { tags, claims };
+      };
+    }));
 });
 
 it('says that the delay exceeds a turn exactly where one number erases a plan', () => {
   for (const value of range(100, 341, 40)) {
-    const { session, runs: recorded, waitGaps } = recordSession(dinner, DESIGNS.slice(0, 1));
-    session.apply({ type: 'set', slider: 'delay', value });
-    waitGaps(9);
+    const { session, runs: recorded } = playScript(dinner, DESIGNS.slice(0, 1), [set('delay', value), 9]);
     const isWrong = recorded.flatMap(listFinalOutcomes).some(({ status }) => status === 'wrong');
     expect(dinner.sliders.delay?.describeLimit?.(session.settings.values).isCrossed).toBe(isWrong);
   }
@@ -236,10 +218,8 @@ it('says that the delay exceeds a turn exactly where one number erases a plan', 
 it('lets an older plan erase a newer one within 11 s of watching, whenever the delay rises', () => {
   const { gapUs, scenario } = dinner;
   for (const start of range(12)) {
-    const { session, wait } = recordSession(dinner, [{ params: { merge: 'last writer wins' } }]);
-    wait((6 + start / 4) * gapUs);
-    session.apply({ type: 'set', slider: 'delay', value: 220 });
-    wait(11 * scenario.playbackUsPerSecond);
+    const script = [6 + start / 4, set('delay', 220), (11 * scenario.playbackUsPerSecond) / gapUs];
+    const { session } = playScript(dinner, DESIGNS.slice(0, 1), script);
     expect(session.runs[0]?.outcomes.flatMap((outcome) => outcome.listTags())).toContain('older-wins');
   }
 });

@@ -1,19 +1,12 @@
 /** Explains what became of a dinner plan, in at most two sentences. */
 
+import { type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation, Status } from '#/engine/running/running-system';
 import type { EntryOf, Micros, Params } from '#/engine/sim';
 import { formatList } from '#/engine/text';
 import { getLatestVersion } from '../cell';
 import { formatStamp } from '../describe';
-import {
-  type Choice,
-  type Comparison,
-  getChooser,
-  getPhoneOwner,
-  listEntries,
-  type Plan,
-  type Update,
-} from './plan';
+import { type Choice, type Comparison, getChooser, getPhoneOwner, type Plan } from './plan';
 
 const getDish = ({ turn }: Plan) => getChooser(turn).dish;
 const getName = ({ turn }: Plan) => getChooser(turn).name;
@@ -61,7 +54,7 @@ const DROP_CAUSES: Partial<Record<EntryOf<'dropped'>['reason'], string>> = {
 };
 
 function describeMiss({ plan, reached }: Choice, endUs: Micros): string {
-  const { sent, end } = plan.updates.find((update) => !reached.has(update.sent.to)) as Update;
+  const { sent, end } = plan.updates.find((update) => !reached.has(update.sent.to)) as LoggedMessage;
   const cause =
     end?.type === 'dropped' && end.at < endUs ? DROP_CAUSES[end.reason] : 'the update was too slow';
   return `By the next turn, it hadn’t reached ${formatPhone(sent.to)}, because ${cause}.`;
@@ -107,7 +100,7 @@ export function explainChoice(choice: Choice, status: Status, endUs: Micros, par
   }
   return {
     text,
-    entries: updates.flatMap(listEntries),
+    entries: listEntries(updates),
     marks,
     omitsRepeats: plans.some((plan) => plan.isResent),
   };

@@ -1,12 +1,12 @@
 /** Judges a dinner plan, choice by choice. A plan is wrong once it is gone although no person has replaced it. */
 
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros, Params } from '#/engine/sim';
 import { type Cell, getLatestVersion } from '../cell';
 import type { RegisterMessages, ReplicaRecord } from '../types';
 import { explainChoice, explainPhoneOff } from './explain-choice';
-import { type Choice, PEOPLE, type Plan, type Update } from './plan';
+import { type Choice, PEOPLE, type Plan } from './plan';
 
 /**
  * `older-wins`: it was erased by a plan that was chosen before it.
@@ -26,7 +26,8 @@ export interface PlanFacts {
 
 const listTurns = ({ versions }: Cell) =>
   versions.flatMap(({ writer, value }) => (writer ? Number(value) : []));
-const getSentCell = ({ sent }: Update) => (sent.body as unknown as RegisterMessages['replicate']).cell;
+const isUpdate = ({ sent }: LoggedMessage) => sent.kind === 'replicate';
+const getSentCell = ({ sent }: LoggedMessage) => (sent.body as unknown as RegisterMessages['replicate']).cell;
 
 function listTags({ plan, seen, defeat, conflict }: Choice, status: Status): PlanTag[] {
   const tags: PlanTag[] = [status];
@@ -42,12 +43,12 @@ export function createPlanJudge(
 ): RunningJudge<PlanFacts> {
   /** By turn: the choices whose plan is on a phone or in an update. */
   const choices = new Map<number, Choice>();
-  const updatesInFlight = new Map<string, Update>();
+  const ledger = new Ledger(() => null);
   let facts: PlanFacts = { copies: {}, erasedTurns: [], siblingCount: 0 };
   let invoked: EntryOf<'invoked'>;
   let latest: Choice | undefined;
   /** The update that a phone is merging, and the plans that the phone had before. */
-  let arrival: { readonly update: Update; readonly before: readonly Plan[] } | undefined;
+  let arrival: { readonly update: LoggedMessage; readonly before: readonly Plan[] } | undefined;
 
   const getCopy = (phone: string) => facts.copies[phone] ?? [];
   const getChoice = (turn: number) => choices.get(turn) as Choice;
@@ -113,7 +114,10 @@ export function createPlanJudge(
   /** An update that is under way can still bring a plan back. */
   function removeGonePlans(at: Micros): void {
     const stored = Object.values(facts.copies).flatMap((copy) => copy.map(({ turn }) => turn));
-    const sent = [...updatesInFlight.values()].flatMap((update) => listTurns(getSentCell(update)));
+    const sent = ledger
+      .listUnderWay()
+      .filter(isUpdate)
+      .flatMap((update) => listTurns(getSentCell(update)));
     for (const [turn, choice] of choices) {
       if (stored.includes(turn) || sent.includes(turn)) continue;
       choices.delete(turn);
@@ -123,22 +127,17 @@ export function createPlanJudge(
     }
   }
 
-  function onUpdate(entry: EntryOf<'sent' | 'delivered' | 'dropped'>): void {
-    const key = getMessageKey(entry);
-    if (entry.type === 'sent') {
-      const update = { sent: entry };
-      updatesInFlight.set(key, update);
+  function onUpdate(update: LoggedMessage): void {
+    const { end } = update;
+    if (!end) {
       for (const { plan } of listTurns(getSentCell(update)).map(getChoice)) {
         if (plan.updates.length < PEOPLE.length - 1) plan.updates.push(update);
         else plan.isResent = true;
       }
       return;
     }
-    const update = updatesInFlight.get(key) as Update;
-    update.end = entry;
-    updatesInFlight.delete(key);
-    if (entry.type === 'delivered') arrival = { update, before: getCopy(entry.to) };
-    else removeGonePlans(entry.at);
+    if (end.type === 'delivered') arrival = { update, before: getCopy(end.to) };
+    else removeGonePlans(end.at);
   }
 
   function onPhoneOff(drop: EntryOf<'dropped'>): void {
@@ -153,11 +152,11 @@ export function createPlanJudge(
       invoked = entry;
     }
     if (entry.type === 'persisted') onSave(entry);
-    if (entry.type !== 'sent' && entry.type !== 'delivered' && entry.type !== 'dropped') return;
-    if (entry.kind === 'replicate') onUpdate(entry);
+    const message = ledger.read(entry);
+    if (message && isUpdate(message)) onUpdate(message);
     // A phone acknowledges each update as soon as it has merged it.
-    if (entry.kind === 'replicated' && entry.type === 'sent') onMerged(entry.from, entry.at);
-    if (entry.kind === 'choose' && entry.type === 'dropped') onPhoneOff(entry);
+    if (entry.type === 'sent' && entry.kind === 'replicated') onMerged(entry.from, entry.at);
+    if (entry.type === 'dropped' && entry.kind === 'choose') onPhoneOff(entry);
   }
 
   return { onEntry, getFacts: () => facts };

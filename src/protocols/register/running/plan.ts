@@ -1,7 +1,8 @@
 /** What the judge of a dinner plan knows about one choice. */
 
+import type { LoggedMessage } from '#/engine/running/ledger';
 import type { Status } from '#/engine/running/running-system';
-import type { Entry, EntryOf, Micros } from '#/engine/sim';
+import type { EntryOf, Micros } from '#/engine/sim';
 import type { Cell } from '../cell';
 
 /** Each person always picks the same dish. */
@@ -22,12 +23,6 @@ export const getChooser = (turn: number): Person => PEOPLE.at(-1 - (turn % PEOPL
 export const getPhoneOwner = (phone: string): Person =>
   PEOPLE.find((person) => person.phone === phone) as Person;
 
-/** A message between two phones. */
-export interface Update {
-  readonly sent: EntryOf<'sent'>;
-  end?: EntryOf<'delivered' | 'dropped'>;
-}
-
 /** It refers to no other plan, so that a long run keeps no chain of them. */
 export interface Plan {
   readonly turn: number;
@@ -35,7 +30,7 @@ export interface Plan {
   readonly cell: Cell;
   readonly at: Micros;
   /** The first update to each other phone. */
-  readonly updates: Update[];
+  readonly updates: LoggedMessage[];
   isResent: boolean;
 }
 
@@ -43,7 +38,7 @@ export interface Plan {
 export interface Comparison {
   readonly phone: string;
   readonly at: Micros;
-  readonly update: Update;
+  readonly update: LoggedMessage;
   /** The other plans that the phone kept. */
   readonly rivals: readonly Plan[];
 }
@@ -64,5 +59,3 @@ export interface Choice {
   /** The last one that was reported. */
   status?: Status;
 }
-
-export const listEntries = ({ sent, end }: Update): Entry[] => (end ? [sent, end] : [sent]);
