@@ -1,15 +1,13 @@
 /** What the judge of a shopping list knows of one edit. */
 
+import type { LoggedMessage } from '#/engine/running/ledger';
 import type { EntryOf } from '#/engine/sim';
 import type { EditRequest, Phone } from './phones-protocol';
 
+export type SendReason = 'edit' | 'resend' | 'reply' | 'restart';
+
 /** A list, or the reply to one, which holds a list too. */
-export interface SentList {
-  readonly sent: EntryOf<'sent'>;
-  readonly reason: 'edit' | 'resend' | 'reply' | 'restart';
-  /** Null while it is on its way. */
-  end: EntryOf<'delivered' | 'dropped'> | null;
-}
+export type SentList = LoggedMessage<SendReason>;
 
 export interface EditAttempt extends EditRequest {
   readonly phone: Phone;
@@ -19,7 +17,7 @@ export interface EditAttempt extends EditRequest {
 
 export interface Edit extends EditAttempt {
   /** The list that its phone sent at once. */
-  first: SentList | null;
+  first?: SentList;
   /** Whether the other phone had the item at that time. */
   readonly otherHadItem: boolean;
   /** The tags that it removed. */

@@ -1,7 +1,8 @@
 /** Says what became of an edit of the shopping list. Every cause is read from the lists that carried it. */
 
+import { listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
-import type { Entry, Params } from '#/engine/sim';
+import type { Params } from '#/engine/sim';
 import { capitalize, formatDuration, formatTimes } from '#/engine/text';
 import type { Edit, EditAttempt, Fate, SentList } from './edit';
 import { OTHER_PHONE, OWNERS, type Phone } from './phones-protocol';
@@ -20,9 +21,6 @@ const getNames = ({ phone }: EditAttempt) => ({
 });
 
 const getEnd = ({ end }: SentList) => end as NonNullable<SentList['end']>;
-
-const listEntries = (...lists: readonly (SentList | null)[]): Entry[] =>
-  lists.flatMap((list) => (list ? [list.sent, ...(list.end ? [list.end] : [])] : []));
 
 const markEdit = ({ phone, entry, f, item }: EditAttempt): LaneMark => ({
   node: phone,
@@ -60,7 +58,7 @@ function describeFirstList(edit: Edit, untilId = Infinity): string {
   return end.reason === 'receiver down' ? `came while ${other}’s phone was down` : 'was lost';
 }
 
-function describeCarrier(edit: Edit, { reason }: SentList): string {
+function describeCarrier(edit: Edit, { subject: reason }: SentList): string {
   const { name, other, their } = getNames(edit);
   switch (reason) {
     case 'edit':
@@ -84,7 +82,7 @@ function explainArrival(edit: Edit, list: SentList, isOutdated: boolean): Explan
       list === edit.first
         ? `${describeEdit(edit)}, and ${their} phone sent its whole list. ${arrival}`
         : `${describeEdit(edit)}, but ${their} list ${describeFirstList(edit, end.id)}. ${describeCarrier(edit, list)} ${arrival}`,
-    entries: listEntries(edit.first, list),
+    entries: listEntries([edit.first, list]),
     marks: [...markStart(edit), markEnd(list, 'has the edit', 'ok')],
   };
 }
@@ -99,7 +97,7 @@ function explainWait(edit: Edit, isStuck: boolean, { resends, resendUs }: Params
     : `So far, only ${name}’s phone knows of this edit. ${outlook}`;
   return {
     text: `${describeEdit(edit)}, but ${their} list ${describeFirstList(edit)}. ${rest}`,
-    entries: listEntries(edit.first),
+    entries: listEntries([edit.first]),
     marks: markStart(edit),
   };
 }
@@ -118,7 +116,7 @@ function explainReplacement(edit: Edit, list: SentList, isHarm: boolean): Explan
   const harmMark = markEnd(list, `${item} ${f === 'add' ? 'lost' : 'is back'}`, 'harm');
   return {
     text: `${conflict} ${replacement}, ${isHarm ? `and ${harm}` : `but ${luck}`}.`,
-    entries: listEntries(edit.first, list),
+    entries: listEntries([edit.first, list]),
     marks: [...markStart(edit), markEdit(later), isHarm ? harmMark : markEnd(list, 'replaced', 'plain')],
   };
 }
@@ -130,7 +128,7 @@ function explainAddWin(edit: Edit, list: SentList, addition: EditAttempt): Expla
   const result = isBack ? `came back on ${name}’s phone` : `stayed on ${other}’s phone`;
   return {
     text: `${describeEdit(edit)}, but ${their} phone hadn’t seen ${other}’s new addition of ${item}. A deletion removes only the additions that its phone has seen, so the ${item} ${result}. That is the price of never losing an addition.`,
-    entries: listEntries(edit.first, list),
+    entries: listEntries([edit.first, list]),
     marks: [
       markEdit(edit),
       markEdit(addition),
@@ -145,7 +143,7 @@ function explainReturn(edit: Edit, list: SentList): Explanation {
   const owner = list.sent.to === edit.phone ? their : `${other}’s`;
   return {
     text: `${describeEdit(edit)}, and ${owner} phone erased the tombstone. Then an older list from ${getOwnerName(list.sent.from as Phone)} arrived late. It still had that ${item}, so the ${item} looked new.`,
-    entries: listEntries(edit.first, list),
+    entries: listEntries([edit.first, list]),
     marks: [markEdit(edit), markEnd(list, `${item} is back`, 'harm')],
   };
 }
@@ -167,7 +165,7 @@ function explainFate(edit: Edit, fate: Fate, params: Params): Explanation {
 }
 
 export function explainEdit(edit: Edit, fate: Fate, params: Params): Explanation {
-  const drawsResend = 'list' in fate && fate.list.reason === 'resend' && fate.list.sent.from === edit.phone;
+  const drawsResend = 'list' in fate && fate.list.subject === 'resend' && fate.list.sent.from === edit.phone;
   return { ...explainFate(edit, fate, params), omitsRepeats: edit.resendCount > Number(drawsResend) };
 }
 

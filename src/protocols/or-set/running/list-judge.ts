@@ -1,13 +1,12 @@
 /** Follows each edit of a shopping list until the other phone has it, or a merge has undone it. */
 
-import { asMessage } from '#/engine/contracts/selectors';
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import { KEPT_GAPS } from '#/engine/running/session';
 import type { Entry, EntryOf, Micros, Params } from '#/engine/sim';
 import { second } from '#/engine/units';
 import { createPayload, getItem, getItems, isAfter, type Payload, usesTombstones } from '../payload';
-import type { Edit, EditAttempt, Fate, SentList } from './edit';
+import type { Edit, EditAttempt, Fate, SendReason, SentList } from './edit';
 import { explainEdit, explainSkippedEdit } from './explain-edit';
 import { OTHER_PHONE, OWNERS, PHONES, type Phone, type PhoneMessages } from './phones-protocol';
 
@@ -49,12 +48,6 @@ interface PhoneState {
   undone: readonly EditAttempt[];
 }
 
-/** A list with its sender's pending edits, which only a list in flight needs to remember. */
-interface Flight {
-  readonly list: SentList;
-  readonly edits: readonly Edit[];
-}
-
 /** Only a design that erases tombstones needs to remember these. */
 interface Deletion {
   readonly edit: Edit;
@@ -93,14 +86,17 @@ function getStatus(fate: Fate): Status {
 
 export class ListJudge implements RunningJudge<ListFacts> {
   private readonly phones = { K: createPhoneState(), S: createPhoneState() };
-  private readonly flights = new Map<string, Flight>();
-  private readonly requests = new Map<string, EntryOf<'sent'>>();
+  private readonly ledger = new Ledger<SendReason>(({ kind }) =>
+    kind === 'merged' ? 'reply' : this.sendReason,
+  );
+  /** The pending edits in each list under way. An edit keeps its first list, so a list mustn't keep its edits. */
+  private readonly carriedEdits = new Map<SentList, readonly Edit[]>();
   /** The message that a phone is handling, with the phone's state before it. */
   private handling:
     | { readonly attempt: EditAttempt }
-    | { readonly flight: Flight; readonly before: Payload }
+    | { readonly list: SentList; readonly edits: readonly Edit[]; readonly before: Payload }
     | null = null;
-  private sendReason: SentList['reason'] = 'edit';
+  private sendReason: SendReason = 'edit';
   private lastAttempt: ListFacts['lastAttempt'] = null;
   private deletions: readonly Deletion[] = [];
   /** The deleted tags that have come back, for as long as a phone has them. */
@@ -118,12 +114,9 @@ export class ListJudge implements RunningJudge<ListFacts> {
 
   onEntry(entry: Entry): void {
     this.nowUs = entry.at;
+    const message = this.ledger.read(entry);
+    if (message) return this.onMessage(message);
     switch (entry.type) {
-      case 'sent':
-        return this.onSent(entry);
-      case 'delivered':
-      case 'dropped':
-        return entry.kind === 'edit' ? this.onRequest(entry) : this.onListEnd(entry);
       case 'persisted':
         return this.onPersisted(entry);
       case 'note':
@@ -158,42 +151,39 @@ export class ListJudge implements RunningJudge<ListFacts> {
     this.checkStuck();
   }
 
-  private onSent(sent: EntryOf<'sent'>): void {
-    const { kind } = asMessage<PhoneMessages>(sent);
-    if (kind === 'edit') {
-      this.requests.set(getMessageKey(sent), sent);
-      return;
-    }
-    const list: SentList = { sent, reason: kind === 'merged' ? 'reply' : this.sendReason, end: null };
-    const edits = this.phones[sent.from as Phone].pending;
-    this.flights.set(getMessageKey(sent), { list, edits });
+  private onMessage(message: SentList): void {
+    const { sent, end } = message;
+    if (sent.kind === 'edit') {
+      if (end) this.onRequest(readAttempt(end, sent));
+    } else if (end) this.onListEnd(message, end);
+    else this.onListSent(message);
+  }
+
+  private onListSent(list: SentList): void {
+    const edits = this.phones[list.sent.from as Phone].pending;
+    this.carriedEdits.set(list, edits);
     this.isStuck = false;
-    if (list.reason === 'resend') this.resendCount++;
+    if (list.subject === 'resend') this.resendCount++;
     for (const edit of edits) {
       edit.first ??= list;
-      if (list.reason === 'resend') edit.resendCount++;
+      if (list.subject === 'resend') edit.resendCount++;
     }
   }
 
-  private onRequest(entry: EditAttempt['entry']): void {
-    const key = getMessageKey(entry);
-    const attempt = readAttempt(entry, this.requests.get(key) as EntryOf<'sent'>);
-    this.requests.delete(key);
+  private onRequest(attempt: EditAttempt): void {
     this.lastAttempt = { ...attempt, isSaved: false };
     this.sendReason = 'edit';
-    if (entry.type === 'dropped') this.reportSkipped(attempt);
+    if (attempt.entry.type === 'dropped') this.reportSkipped(attempt);
     else this.handling = { attempt };
   }
 
-  private onListEnd(entry: EntryOf<'delivered' | 'dropped'>): void {
-    const key = getMessageKey(entry);
-    const flight = this.flights.get(key) as Flight;
-    this.flights.delete(key);
-    flight.list.end = entry;
-    if (entry.type === 'delivered')
-      this.handling = { flight, before: this.phones[entry.to as Phone].payload };
+  private onListEnd(list: SentList, end: EntryOf<'delivered' | 'dropped'>): void {
+    const edits = this.carriedEdits.get(list) as readonly Edit[];
+    this.carriedEdits.delete(list);
+    if (end.type === 'delivered')
+      this.handling = { list, edits, before: this.phones[end.to as Phone].payload };
     else {
-      this.reportWaiting(flight.list);
+      this.reportWaiting(list);
       this.checkStuck();
     }
   }
@@ -213,7 +203,6 @@ export class ListJudge implements RunningJudge<ListFacts> {
     for (const edit of own.pending) edit.isSuperseded ||= edit.item === attempt.item;
     const edit: Edit = {
       ...attempt,
-      first: null,
       otherHadItem: other.items.includes(attempt.item),
       removedTags: before.tags.filter((tag) => getItem(tag) === attempt.item),
       resendCount: 0,
@@ -238,7 +227,7 @@ export class ListJudge implements RunningJudge<ListFacts> {
     const { handling } = this;
     if (!handling) return;
     this.handling = null;
-    if ('flight' in handling) this.onMerged(handling.flight, handling.before);
+    if ('list' in handling) this.onMerged(handling.list, handling.edits, handling.before);
     else {
       const { attempt } = handling;
       for (const phone of Object.values(this.phones))
@@ -248,7 +237,7 @@ export class ListJudge implements RunningJudge<ListFacts> {
     this.checkStuck();
   }
 
-  private onMerged({ list, edits }: Flight, before: Payload): void {
+  private onMerged(list: SentList, edits: readonly Edit[], before: Payload): void {
     const [sender, receiver] = [this.phones[list.sent.from as Phone], this.phones[list.sent.to as Phone]];
     const picksWinner = this.params.merge === 'last writer wins';
     if (picksWinner && !isAfter(receiver.payload.last, before.last)) return this.reportWaiting(list);
@@ -302,7 +291,7 @@ export class ListJudge implements RunningJudge<ListFacts> {
   private checkStuck(): void {
     if (this.params.resends || this.hasTraffic || this.isCut || this.isStuck) return;
     const { K, S } = this.phones;
-    if (this.handling || this.flights.size > 0 || K.isDown || S.isDown) return;
+    if (this.handling || this.carriedEdits.size > 0 || K.isDown || S.isDown) return;
     this.isStuck = true;
     const outcomes = [...K.pending, ...S.pending]
       .filter(({ item, isSuperseded }) => !isSuperseded && K.items.includes(item) !== S.items.includes(item))

@@ -1,16 +1,25 @@
 import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import type { RunSnapshot } from '#/engine/contracts';
+import {
+  crash,
+  cut,
+  heal,
+  listSeeds,
+  playScript,
+  REPAIR,
+  restart,
+  set,
+} from '#/engine/running/conformance.fixture';
 import type { EndlessRun, KeptOutcome } from '#/engine/running/endless-run';
 import {
   createChangeSource,
   listFinalOutcomes,
   playRandomly,
   type RecordedRun,
-  recordSession,
 } from '#/engine/running/random-play.fixture';
 import type { Outcome, Slider } from '#/engine/running/running-system';
-import type { Change } from '#/engine/running/session';
+import type { Change, Script } from '#/engine/running/session';
 import { type Claim, checkClaims, parseMs, traceMessages } from '#/engine/running/trace-oracle.fixture';
 import type { Entry, OperationRecord } from '#/engine/sim';
 import { findAnomalies, getConvergedItems, getPayloads } from '../lists';
@@ -23,32 +32,25 @@ const LAST_WRITER = { params: { merge: 'last writer wins', resends: true } };
 const COMBINE = { params: { merge: 'observed-remove set', resends: false } };
 const COMBINE_AND_RESEND = { params: { merge: 'observed-remove set', resends: true } };
 const DESIGNS = [LAST_WRITER, COMBINE, COMBINE_AND_RESEND];
-const SEEDS = range(120);
+const SEEDS = listSeeds(120);
 const NAMES: Record<string, string> = { K: 'Kim', S: 'Sam' };
 
-const CUT: Change = { type: 'cut', link: 'K-S' };
-const HEAL: Change = { type: 'heal', link: 'K-S' };
-const set = (slider: string, value: number): Change => ({ type: 'set', slider, value });
+const CUT = cut('K-S');
+const HEAL = heal('K-S');
 const act = (action: string): Change => ({ type: 'act', action });
 const STOP = set('edits', 0);
 
-/** A number waits for that many gaps. */
-function play(steps: readonly (Change | number)[], designs: readonly (typeof COMBINE)[] = DESIGNS) {
-  const recording = recordSession(shoppingList, designs);
-  for (const step of steps)
-    if (typeof step === 'number') recording.waitGaps(step);
-    else recording.session.apply(step);
-  return recording;
-}
+const play = (script: Script, designs: readonly (typeof COMBINE)[] = DESIGNS) =>
+  playScript(shoppingList, designs, script);
 
 /** Random play, half of it on a bad link, that ends with a repair, and with time to settle without edits. */
-function drawSteps(seed: number): (Change | number)[] {
+function drawSteps(seed: number): Script {
   const { drawChange, drawWaitUs } = createChangeSource(shoppingList, seed);
   const start =
     [[], [CUT], [], [set('delay', 3000), set('edits', 60)], [], [set('loss', 50)]][seed % 6] ?? [];
   const steps = range(4 + (seed % 13)).flatMap(() => [drawChange(), drawWaitUs() / shoppingList.gapUs]);
   const round = (step: Change | number) => (typeof step === 'number' ? Math.round(8 * step) / 8 : step);
-  return [...start, ...steps.map(round), { type: 'repair' }, STOP, 6];
+  return [...start, ...steps.map(round), REPAIR, STOP, 6];
 }
 
 const FLOUR_RACE = [CUT, act('kim-deletes'), 1, act('sam-deletes'), 1, act('sam-adds'), 1];
@@ -58,7 +60,7 @@ const RACES = [
   [STOP, CUT, act('sam-deletes'), 1, act('sam-adds'), 0.5, act('kim-deletes'), 0.5, HEAL, 3],
   [STOP, CUT, act('kim-deletes'), 1, act('kim-adds'), 1, act('sam-deletes'), 1, act('sam-adds'), 1, HEAL, 3],
   [CUT, 3, STOP, 30, HEAL, 3],
-  [STOP, CUT, act('kim-deletes'), 1, { type: 'crash', node: 'K' }, HEAL, { type: 'restart', node: 'K' }, 3],
+  [STOP, CUT, act('kim-deletes'), 1, crash('K'), HEAL, restart('K'), 3],
   [STOP, set('delay', 3000), act('kim-deletes'), 0.25, set('delay', 250), 3],
 ] as const;
 const plays = [...SEEDS.map(drawSteps), ...RACES].map((steps) => play(steps));
@@ -469,7 +471,7 @@ it('makes as many edits as its slider says, and skips none of the script when th
 });
 
 it('shows the same lists with and without compacted tombstones, of which it keeps at most 9', () => {
-  for (const seed of range(30)) {
+  for (const seed of listSeeds(30)) {
     const designs = [true, false].map((compactsTombstones) => ({
       params: { ...COMBINE.params, compactsTombstones },
     }));
@@ -501,8 +503,7 @@ describe('a list that erases its tombstones', () => {
       ...listWithTombstones.actions,
     },
   };
-  const erasing = range(30).map((seed) => {
-    const { session, runs, waitGaps } = recordSession(reordering, [ERASE, COMBINE_AND_RESEND, LAST_WRITER]);
+  const erasing = listSeeds(30).map((seed) => {
     const { drawChange, drawWaitUs } = createChangeSource(reordering, seed);
     const race = seed % 10 === 0 ? [CUT, act('sam-re-adds'), 1, act('kim-deletes'), 1, HEAL, 2] : [];
     const steps = range(6).flatMap(() => [
@@ -510,9 +511,8 @@ describe('a list that erases its tombstones', () => {
       act('delay-list'),
       Math.ceil(drawWaitUs() / shoppingList.gapUs),
     ]);
-    for (const step of [...race, ...steps, { type: 'repair' } as const, STOP, 8])
-      if (typeof step === 'number') waitGaps(step);
-      else session.apply(step);
+    const script = [...race, ...steps, REPAIR, STOP, 8];
+    const { runs } = playScript(reordering, [ERASE, COMBINE_AND_RESEND, LAST_WRITER], script);
     const recorded = runs[0] as RecordedRun;
     const oracle = readTrace(recorded.trace, false);
     const { edits, merges, has, getPayload, getEventEnd } = oracle;
@@ -601,7 +601,7 @@ describe('a list that erases its tombstones', () => {
       ...shoppingList,
       sliders: { ...others, delay: { ...(delay as Slider), min: 500, max: 500 } },
     };
-    for (const seed of range(24)) {
+    for (const seed of listSeeds(24)) {
       const tags = playRandomly(system, [ERASE], seed)
         .runs.flatMap(listFinalOutcomes)
         .flatMap(({ listTags }) => listTags());
