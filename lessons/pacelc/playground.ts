@@ -1,5 +1,23 @@
 import { definePlayground } from '#/course/author';
 import { createPrices } from '#/protocols/register/running/prices';
+import curves from './curves.json' with { type: 'json' };
+
+const stale = {
+  type: 'count',
+  status: 'wrong',
+  label: 'stale reads',
+  singular: 'stale read',
+  clients: 'Reads',
+} as const;
+const unconfirmed = {
+  type: 'count',
+  status: 'unknown',
+  label: 'unconfirmed writes',
+  singular: 'unconfirmed write',
+  clients: 'Writes',
+} as const;
+const writeWait = { type: 'wait', label: 'until “saved”', clients: 'Writes' } as const;
+const cut = [{ type: 'cut', link: 'york-singapore' }] as const;
 
 const ONE_COPY = {
   id: 'one',
@@ -9,14 +27,15 @@ const ONE_COPY = {
 };
 const YOURS = {
   id: 'yours',
-  label: 'Your W {w}, R {r}',
-  rule: 'A write waits for W copies, and a read for R. Its own city’s copy counts.',
+  label: 'W {w}, R {r} (yours)',
+  rule: 'A write waits for W copies, and a read for R, counting the local copy.',
   params: {},
   ownSliders: ['w', 'r'],
 };
 
 export default definePlayground({
   system: createPrices(3),
+  intro: 'Leo keeps changing a price in Singapore, while Bob reads it in Dublin, and Ann in New York.',
   rows: [
     ONE_COPY,
     {
@@ -48,35 +67,83 @@ export default definePlayground({
     ],
   },
   sliders: ['delay', 'w', 'r'],
-  meters: [
-    { type: 'count', status: 'wrong', label: 'stale' },
-    { type: 'wait', label: 'write', clients: 'Writes' },
-    { type: 'wait', label: 'read', clients: 'Reads' },
-  ],
+  meters: [stale, writeWait, { type: 'wait', label: 'for a read', clients: 'Reads' }],
+  curves,
   steps: [
     {
-      id: 'too-far',
-      text: 'Make Leo’s write time out in “W 2, R 2”, with no cut, crash or loss.',
-      hint: 'Set “Delay to Singapore” to 420 ms. A round trip then takes longer than the timeout.',
-      conclusion: 'A city that waits for a reply can’t tell a slow link from a cut one.',
-      needs: [{ row: 'two', node: 'leo', tag: 'late' }],
-      solution: [{ type: 'set', slider: 'delay', value: 420 }],
+      id: 'fresh-by-luck',
+      guess: {
+        facts:
+          'Suppose that an update takes 300 ms to Dublin, and 320 ms to New York. Bob reads 224 ms after each write begins, and Ann 448 ms after.',
+        question: 'Who gets stale prices from “W 1, R 1”?',
+        options: ['Only Bob', 'Only Ann', 'Both', 'Neither'],
+        answer: 0,
+      },
+      rows: ['one', 'yours'],
+      meters: [stale, writeWait, unconfirmed],
+      controls: [{ type: 'slider', slider: 'delay' }],
+      curve: { slider: 'delay', unit: 'per 100 reads or writes, and the average wait' },
+      text: 'Raise the delay to 300 ms, and watch what Bob and Ann read.',
+      hint: 'Drag “Delay to Singapore” to about 300 ms.',
+      range: { slider: 'delay', min: 230, max: 370 },
+      needs: [
+        { row: 'one', node: 'bob', tag: 'wrong' },
+        { row: 'yours', tag: 'right', isSameRequest: true },
+      ],
+      solution: [{ type: 'set', slider: 'delay', value: 300 }],
+      conclusion:
+        'Bob reads before the update arrives. Ann is only lucky. In “W 3, R 1”, his old price isn’t stale, because Leo hasn’t heard “saved” yet: Leo waits for the longest round trip.',
     },
     {
       id: 'stale-despite-overlap',
-      text: 'Get a stale read in your own design, while its R + W is more than 3.',
-      hint: 'Cut the link Singapore–New York, and keep W 3 and R 1. R + W protects only confirmed prices.',
-      conclusion: 'One reader can see an unconfirmed price, and a later reader can miss it.',
-      needs: [{ row: 'yours', tag: 'stale despite overlap' }],
-      solution: [{ type: 'cut', link: 'york-singapore' }],
+      guess: {
+        facts:
+          'Only the link Singapore–New York is cut. An unconfirmed write isn’t undone. A read also counts as stale if an earlier read showed a newer price.',
+        question: 'Both designs have overlapping quorums. Which gives stale reads?',
+        options: ['W 2, R 2', 'W 3, R 1', 'Both', 'Neither'],
+        answer: 1,
+      },
+      rows: ['two', 'yours'],
+      meters: [stale, unconfirmed],
+      controls: [
+        { type: 'fault', label: 'Cut Singapore–New York', repairLabel: 'Heal the link', changes: cut },
+      ],
+      text: 'Cut the link, and watch Leo’s writes and Ann’s reads.',
+      hint: 'Leave the link cut, until Leo has changed the price twice.',
+      needs: [
+        { row: 'yours', tag: 'stale despite overlap' },
+        { row: 'two', tag: 'right', isSameRequest: true },
+      ],
+      count: 2,
+      solution: cut,
+      conclusion:
+        'In “W 3, R 1”, Leo’s writes time out, because they need every city. Bob sees them anyway, and afterwards Ann doesn’t. “W 2, R 2” serves everybody: its quorums meet in Dublin.',
     },
     {
-      id: 'fresh-from-afar',
-      text: 'In “W 2, R 2”, show Ann a confirmed price that New York doesn’t have.',
-      hint: 'Cut the link between Singapore and New York. Ann’s read still reaches Dublin.',
-      conclusion: 'Any two pairs of cities share one. Ann waited, and got the fresh price.',
-      needs: [{ row: 'two', node: 'ann', tag: 'fresh from afar' }],
-      solution: [{ type: 'cut', link: 'york-singapore' }],
+      id: 'go-backwards',
+      rows: ['two', 'yours'],
+      meters: [stale],
+      controls: [
+        { type: 'slider', slider: 'delay' },
+        { type: 'action', action: 'delay-update' },
+      ],
+      text: 'In “W 2, R 2”, show Ann an older price than Bob saw. A message between Dublin and New York takes 40 ms.',
+      hint: 'Bob must hear from Singapore first, and Ann from Dublin. Set the delay to 30 ms, and then delay Leo’s next update.',
+      needs: [{ row: 'two', node: 'ann', tag: 'stale despite overlap' }],
+      misses: [
+        {
+          row: 'two',
+          node: 'ann',
+          tag: 'right',
+          text: 'While Leo’s update is delayed, Bob’s read must use Singapore’s copy, and Ann’s must not. The first reply counts.',
+        },
+      ],
+      solution: [
+        { type: 'set', slider: 'delay', value: 30 },
+        { type: 'act', action: 'delay-update' },
+      ],
+      conclusion:
+        'Bob saw a price that Ann’s quorum didn’t have yet. That race is possible only before Leo hears “saved”. From then on, every read in “W 2, R 2” finds his write, or a newer one.',
     },
   ],
 });

@@ -17,11 +17,8 @@ const SHOWN_US = (KEPT_GAPS - 2) * GAP_US;
 /** No list is on its way for as long as this many deletions take. */
 const MAX_DELETIONS = 32;
 
-/**
- * `back by delay`: the last writer undid a deletion whose list was only slow. `recovered`: an edit changed the other
- * list, although its first list never came. `piled up`: a deletion waits on a phone that stores three tombstones or more.
- */
-export type ListTag = Status | Fate['type'] | 'back by delay' | 'recovered' | 'deletion' | 'piled up';
+/** `recovered`: an edit changed the other list, although its first list never came. */
+export type ListTag = Status | Fate['type'] | 'recovered' | 'deletion';
 
 interface PhoneFacts {
   readonly items: readonly string[];
@@ -329,12 +326,8 @@ export class ListJudge implements RunningJudge<ListFacts> {
     const tags: ListTag[] = [status, fate.type];
     if (edit.f === 'remove') tags.push('deletion');
     const isDropped = edit.first?.end?.type === 'dropped';
-    if (fate.type === 'replaced' && fate.isHarm && edit.f === 'remove' && !isDropped)
-      tags.push('back by delay');
     const isNews = !edit.isSuperseded && edit.otherHadItem !== (edit.f === 'add');
     if (fate.type === 'arrived' && isDropped && isNews) tags.push('recovered');
-    if (fate.type === 'waiting' && edit.f === 'remove' && this.getFacts()[edit.phone].tombstoneCount >= 3)
-      tags.push('piled up');
     const { params, nowUs } = this;
     return {
       id: edit.call,

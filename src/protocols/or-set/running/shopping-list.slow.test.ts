@@ -577,11 +577,10 @@ describe('a list that erases its tombstones', () => {
             expect(earlier.some((merge) => merge.sent.id > sent.id)).toBe(true);
           },
         ];
-        if (outcome.listTags().includes('waiting')) {
-          const { f, phone } = oracle.edits.find(({ call }) => call === outcome.id) as TracedEdit;
-          const { removed } = getPayloads(outcome.moment.view)[phone === 'K' ? 0 : 1] as Payload;
-          expect(outcome.listTags().includes('piled up')).toBe(f === 'remove' && removed.length >= 3);
-        }
+        const edit = oracle.edits.find(({ call }) => call === outcome.id);
+        expect(outcome.listTags().includes('deletion')).toBe(
+          edit?.f === 'remove' && edit.saved !== undefined,
+        );
         if (outcome.status !== 'wrong') continue;
         checkClaims(text, [claim, ...listClaims(recorded, oracle, outcome, true)], seen);
       }

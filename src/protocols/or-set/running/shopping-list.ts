@@ -120,7 +120,12 @@ export const shoppingList: RunningSystem<ListFacts, ListTag> = {
   lanes: [OWNERS.K, ...PHONES, OWNERS.S],
   nameMessage: ({ kind }) => (kind === 'list' ? 'list' : 'reply'),
   clientGroups: PHONES.map((id) => ({ label: getOwnerName(id), nodes: [OWNERS[id]] })),
-  statusNames: { right: 'synced', unsynced: 'on one phone', error: 'no change', wrong: 'undone' },
+  statusNames: {
+    right: 'on both phones',
+    unsynced: 'only on one phone',
+    error: 'edit without effect',
+    wrong: 'edit undone',
+  },
   gapUs: GAP_US,
   recentCount: 3,
   getRequests: (index, { edits = 0 }, count) => listEdits(index, edits, count),
@@ -191,7 +196,7 @@ export const listWithTombstones: RunningSystem<ListFacts, ListTag> = {
     tombstones: {
       read({ K, S }) {
         const value = K.tombstoneCount + S.tombstoneCount;
-        return { value, text: formatCount(value, 'tombstone'), tone: 'plain' };
+        return { value, text: String(value), tone: 'plain' };
       },
     },
   },

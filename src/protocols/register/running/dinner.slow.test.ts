@@ -103,7 +103,7 @@ function createOracle(trace: readonly Entry[], merge: string) {
     const tags = [
       status,
       status === 'wrong' && winners.every((other) => other < turn) ? 'older-wins' : [],
-      siblings.length === 2 ? 'three-plans' : [],
+      conflict ? 'sibling' : [],
       conflict && Number(own?.before.length) > 1 ? 'new-conflict' : [],
     ].flat();
     const checkOwn = (name = '', plan = '') =>
@@ -196,7 +196,7 @@ describe('the judge of a dinner plan', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () =>
-    checkOutcomes(runs, ['older-wins', 'new-conflict'], ({ trace, params }) => {
+    checkOutcomes(runs, ['older-wins', 'sibling', 'new-conflict'], ({ trace, params }) => {
       const readOutcome = createOracle(trace, String(params.merge));
       return (outcome) => {
         const { tags, claims, siblingCount, label } = readOutcome(outcome);

@@ -101,10 +101,15 @@ export const dinner: RunningSystem<PlanFacts, PlanTag> = {
   },
   lanes: PEOPLE.map(({ phone }) => phone),
   nameMessage: (message) => listDishes(message).join(', '),
-  clientGroups: [{ label: 'Plans', nodes: PEOPLE.map(({ client }) => client) }],
-  statusNames: { right: 'agreed', unsynced: 'not agreed', wrong: 'erased', error: 'phone off' },
+  clientGroups: PEOPLE.map(({ name, client }) => ({ label: name, nodes: [client] })),
+  statusNames: {
+    right: 'agreed by all',
+    unsynced: 'not agreed by all',
+    wrong: 'plan erased',
+    error: 'phone was off',
+  },
   gapUs: GAP_MS * ms,
-  recentCount: 6,
+  recentCount: 2,
   getRequests: (turn) => [{ node: getChooser(turn).client, op: { f: 'choose', value: turn } }],
   actions: {},
   gauges: {
@@ -119,7 +124,7 @@ export const dinner: RunningSystem<PlanFacts, PlanTag> = {
   },
   sliders: {
     delay: {
-      label: 'Delay',
+      label: 'Link delay',
       min: 100,
       max: 340,
       step: 40,

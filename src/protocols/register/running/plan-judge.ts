@@ -10,10 +10,10 @@ import { type Choice, PEOPLE, type Plan } from './plan';
 
 /**
  * `older-wins`: it was erased by a plan that was chosen before it.
- * `three-plans`: a phone has kept it beside two others.
+ * `sibling`: a phone has kept it beside another plan.
  * `new-conflict`: it replaced siblings, and then became one.
  */
-export type PlanTag = Status | 'older-wins' | 'three-plans' | 'new-conflict';
+export type PlanTag = Status | 'older-wins' | 'sibling' | 'new-conflict';
 
 export interface PlanFacts {
   /** By phone. */
@@ -32,7 +32,7 @@ const getSentCell = ({ sent }: LoggedMessage) => (sent.body as unknown as Regist
 function listTags({ plan, seen, defeat, conflict }: Choice, status: Status): PlanTag[] {
   const tags: PlanTag[] = [status];
   if (status === 'wrong' && defeat?.rivals.every(({ turn }) => turn < plan.turn)) tags.push('older-wins');
-  if (conflict?.rivals.length === 2) tags.push('three-plans');
+  if (conflict) tags.push('sibling');
   if (conflict && seen.length > 1) tags.push('new-conflict');
   return tags;
 }

@@ -8,14 +8,7 @@ import { capitalize, formatDuration, formatList } from '#/engine/text';
 import { second } from '#/engine/units';
 import { type Cell, getLatestVersion, mergeLatest, readCell } from '../cell';
 import type { RegisterMessages } from '../types';
-import {
-  describeMissedUpdate,
-  describeSilence,
-  describeTimeout,
-  findOnlyObstacle,
-  listReplies,
-  type Obstacle,
-} from './read-round';
+import { describeMissedUpdate, describeSilence, describeTimeout, listReplies } from './read-round';
 import { type Completion, findMessage, type LoggedRequest, RequestLog } from './request-log';
 
 export const FIRST_PRICE = '$10';
@@ -28,11 +21,8 @@ const HOMES = { leo: 'singapore', bob: 'dublin', ann: 'york' };
 /** A write is drawn with a read only if it is this recent, or the read would be a sliver. */
 const MAX_DRAWN_US = 1.5 * second;
 
-/**
- * An obstacle is the one reason for an error. `stale despite overlap`: R + W > N when the read began.
- * `fresh from afar`: the reader's own city lacked the confirmed price, and another had it.
- */
-export type PriceTag = Status | Obstacle | 'stale despite overlap' | 'fresh from afar';
+/** `stale despite overlap`: R + W > N when the read began. */
+export type PriceTag = Status | 'stale despite overlap';
 
 export interface PriceFacts {
   readonly copies: Readonly<Record<string, { readonly price: string; readonly isOld: boolean }>>;
@@ -233,8 +223,6 @@ export function createPriceJudge(
     if (outcome === 'ok' && !read) confirmed = request;
     const tags: PriceTag[] = [status];
     if (isStale && read.hasOverlap) tags.push('stale despite overlap');
-    if (status === 'right' && read?.ownCell && lacks(read.ownCell, read.confirmed))
-      tags.push('fresh from afar');
     const result = `${read ? 'read' : 'saved'} ${observation.value}`;
     const person =
       outcome === 'ok' ? { status, text: result, waitUs: at - request.startUs } : { status, text: status };
@@ -245,7 +233,7 @@ export function createPriceJudge(
       startUs: request.startUs,
       endUs: at,
       status,
-      listTags: () => [...tags, findOnlyObstacle(request) ?? status],
+      listTags: () => tags,
       explain: () => explainRequest(request, read),
     });
   }

@@ -221,14 +221,28 @@ function listClaims(trace: readonly Entry[], op: OperationRecord, all: readonly 
   ];
 }
 
-describe.each(SIZES)('the explanations of prices in $cityCount cities', ({ runs }) => {
+describe.each(SIZES)('the explanations of prices in $cityCount cities', ({ cityCount, runs }) => {
   it('say only what the raw trace shows, at once and later', () =>
-    checkOutcomes(runs, [], ({ trace }) => {
+    checkOutcomes(runs, ['stale despite overlap'], ({ trace, params }) => {
       const [operations, messages] = [extractOperations(trace), traceMessages(trace)];
       return (outcome) => {
         const op = operations.find(({ id }) => id === outcome.id) as OperationRecord;
+        const getQuorum = (param: string) =>
+          Number(
+            trace
+              .slice(0, op.invokedEntry)
+              .flatMap((entry) =>
+                entry.type === 'command' && entry.command.verb === 'set' && entry.command.param === param
+                  ? entry.command.value
+                  : [],
+              )
+              .at(-1) ?? params[param],
+          );
         // The other tests check the statuses.
-        return { tags: outcome.listTags(), claims: listClaims(trace, op, messages) };
+        const tags: string[] = [outcome.status];
+        if (outcome.status === 'wrong' && getQuorum('readQuorum') + getQuorum('writeQuorum') > cityCount)
+          tags.push('stale despite overlap');
+        return { tags, claims: listClaims(trace, op, messages) };
       };
     }));
 });

@@ -3,9 +3,10 @@
 import type { Mark, NodePlace, Point, SceneRun, Token } from '#/engine/contracts';
 import { asMessage } from '#/engine/contracts/selectors';
 import { createLossSlider, formatMs, setDelay } from '#/engine/running/network-sliders';
-import { type RunningSystem, type Slider, STATUS_TONES } from '#/engine/running/running-system';
+import { type Action, type RunningSystem, type Slider, STATUS_TONES } from '#/engine/running/running-system';
 import { adapt, constantLatency, link } from '#/engine/scenario/builders';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
+import { nodeId } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { ms } from '#/engine/units';
 import { price } from '..';
@@ -15,6 +16,8 @@ import type { RegisterMessages } from '../types';
 import { createPriceJudge, type PriceFacts, type PriceTag } from './price-judge';
 
 const TIMEOUT_MS = 790;
+/** Long enough for both reads to come first. */
+const UPDATE_DELAY_MS = 500;
 const READERS = [null, 'bob', 'ann', null];
 /** Each city is this much further from Singapore than Dublin is. */
 const EXTRA_DELAYS_MS: Readonly<Record<string, number>> = { dublin: 0, paris: 10, york: 20, toronto: 30 };
@@ -181,11 +184,27 @@ function createDelaySlider(cities: readonly string[]): Slider {
   };
 }
 
+/** @param cities All but Singapore. Each gets every update, so they all count the updates alike. */
+const createUpdateDelay = (cities: readonly string[]): Action<PriceFacts> => ({
+  label: 'Delay Leo’s next update',
+  requests: [],
+  react(entry) {
+    if (entry.type !== 'sent' || entry.kind !== 'store') return [];
+    const { from, kind, nth } = entry;
+    return cities.map((id) => ({
+      verb: 'delay',
+      message: { from, to: nodeId(id), kind, nth },
+      byUs: UPDATE_DELAY_MS * ms,
+    }));
+  },
+});
+
 /** Returns the system with this many cities, all linked to each other. */
 export function createPrices(cityCount: keyof typeof NETWORKS): RunningSystem<PriceFacts, PriceTag> {
   const network = NETWORKS[cityCount];
   const { addedCities, addedLinks, lanes } = network;
   const cities = Object.keys(network.cities);
+  const distantCities = cities.filter((id) => id !== 'singapore');
   const cityLinks = [...LESSON_LINKS, ...addedLinks.map(([a, b]) => [a, b] as const)];
   return {
     module: price,
@@ -208,7 +227,12 @@ export function createPrices(cityCount: keyof typeof NETWORKS): RunningSystem<Pr
       { label: 'Writes', nodes: ['leo'] },
       { label: 'Reads', nodes: ['bob', 'ann'] },
     ],
-    statusNames: { right: 'right', error: 'error', unknown: 'unknown result', wrong: 'stale' },
+    statusNames: {
+      right: 'saved or fresh',
+      error: 'failed read',
+      unknown: 'unconfirmed write',
+      wrong: 'stale read',
+    },
     gapUs: 224 * ms,
     recentCount: 3,
     getRequests(index) {
@@ -219,10 +243,10 @@ export function createPrices(cityCount: keyof typeof NETWORKS): RunningSystem<Pr
       const value = `$${10 + ((index / READERS.length + 1) % 90)}`;
       return turn === 0 ? [{ node: 'leo', op: { f: 'write', value } }] : [];
     },
-    actions: {},
+    actions: { 'delay-update': createUpdateDelay(distantCities) },
     gauges: {},
     sliders: {
-      delay: createDelaySlider(cities.filter((id) => id !== 'singapore')),
+      delay: createDelaySlider(distantCities),
       loss: createLossSlider(cityLinks),
       w: createQuorumSlider('Your W', 'writeQuorum', cityCount, cityCount),
       r: createQuorumSlider('Your R', 'readQuorum', cityCount, 1),
