@@ -92,7 +92,7 @@ export default definePlayground({
       ],
       solution: [{ type: 'set', slider: 'delay', value: 300 }],
       conclusion:
-        'Bob reads before the update arrives. Ann is only lucky. In “W 3, R 1”, his old price isn’t stale, because Leo hasn’t heard “saved” yet: Leo waits for the longest round trip.',
+        'Bob reads before the update arrives. Ann is only lucky. In “W 3, R 1”, Bob’s old price isn’t stale, because Leo hasn’t heard “saved” yet: Leo waits for the longest round trip.',
     },
     {
       id: 'stale-despite-overlap',

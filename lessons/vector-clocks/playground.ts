@@ -63,7 +63,7 @@ export default definePlayground({
       ],
       solution: slowLinks,
       conclusion:
-        '“One number” erases Ann’s and Bob’s plans, even for an older plan, and Cem wins every tie. “Version vectors” erases none, because it keeps concurrent plans as siblings.',
+        'In “One number”, the tie-breaker decides who loses: Cem wins every tie, even with an older plan. “Version vectors” erases none, because it keeps concurrent plans as siblings.',
     },
     {
       id: 'conflict-after-conflict',

@@ -1,82 +1,49 @@
 import type { LessonClaims } from '#/course/playground/check-truth.fixture';
+import type { Script } from '#/engine/running/session';
 
 const stale = { type: 'count', status: 'wrong', clients: 'Reads' } as const;
 const served = { type: 'count', status: 'right' } as const;
-const writeWait = { type: 'wait', clients: 'Writes' } as const;
-const setDelay = (value: number) => ({ type: 'set', slider: 'delay', value }) as const;
+const set = (slider: string, value: number) => ({ type: 'set', slider, value }) as const;
+const cut = { type: 'cut', link: 'york-singapore' } as const;
 const delayUpdate = { type: 'act', action: 'delay-update' } as const;
+
+/** A claim runs one row alone, and the sliders for W and R then set that row. So each claim names its quorums. */
+const withQuorums = (w: number, r: number, ...script: Script) => ({ script: [set('w', w), set('r', r), ...script] });
 
 export default {
   // Without read repair, none of them is linearizable.
   safeRows: [],
   steps: {
     'fresh-by-luck': [
-      // Bob makes half of the reads, and the step's need shows that they are his.
-      { quote: 'Only Bob', row: 'one', meter: stale, is: [50, 50] },
-      {
-        quote: 'Bob reads before the update arrives',
-        script: [setDelay(230)],
-        row: 'one',
-        meter: stale,
-        is: [50, 50],
-        without: { script: [setDelay(220)] },
-      },
-      {
-        quote: 'Ann is only lucky',
-        script: [setDelay(370)],
-        row: 'one',
-        meter: stale,
-        is: [50, 50],
-        without: { script: [setDelay(430)] },
-      },
-      {
-        quote: 'his old price isn’t stale, because Leo hasn’t heard “saved” yet',
-        row: 'yours',
-        meter: stale,
-        is: [0, 0],
-        without: { row: 'one' },
-      },
-      {
-        quote: 'Leo waits for the longest round trip',
-        row: 'yours',
-        meter: writeWait,
-        is: [660, 660],
-        without: { row: 'one' },
-      },
+      // Bob makes half of the reads, and the step's need shows that the stale ones are his.
+      { quote: 'Only Bob', row: 'yours', ...withQuorums(1, 1, set('delay', 300)), meter: stale, is: [50, 50] },
+      { quote: 'Bob reads before the update arrives', row: 'yours', ...withQuorums(1, 1, set('delay', 230)), meter: stale, is: [50, 50], without: withQuorums(1, 1, set('delay', 220)) },
+      { quote: 'Ann is only lucky', row: 'yours', ...withQuorums(1, 1, set('delay', 430)), meter: stale, is: [100, 100] },
+      { quote: 'Bob’s old price isn’t stale, because Leo hasn’t heard “saved” yet', row: 'yours', meter: stale, is: [0, 0], without: withQuorums(1, 1, set('delay', 300)) },
+      { quote: 'Leo waits for the longest round trip', row: 'yours', meter: { type: 'wait', clients: 'Writes' }, is: [660, 660] },
     ],
     'stale-despite-overlap': [
-      { quote: 'W 3, R 1', row: 'yours', meter: stale, is: [50, 50], beats: 'two' },
+      { quote: 'W 3, R 1', row: 'yours', meter: stale, is: [50, 50] },
       {
         quote: 'Leo’s writes time out, because they need every city',
         row: 'yours',
         meter: { type: 'count', status: 'unknown', clients: 'Writes' },
         is: [100, 100],
-        without: { row: 'two' },
+        without: withQuorums(2, 1, cut),
       },
-      { quote: 'serves everybody', row: 'two', meter: served, is: [100, 100] },
       {
-        quote: 'its quorums meet in Dublin',
-        row: 'two',
+        quote: '“W 2, R 2” serves everybody: its quorums meet in Dublin',
+        row: 'yours',
+        ...withQuorums(2, 2, cut),
         meter: served,
         is: [100, 100],
-        without: {
-          script: [
-            { type: 'cut', link: 'york-singapore' },
-            { type: 'crash', node: 'dublin' },
-          ],
-        },
+        without: withQuorums(2, 2, cut, { type: 'crash', node: 'dublin' }),
       },
     ],
     'go-backwards': [
-      {
-        quote: 'Bob saw a price that Ann’s quorum didn’t have yet',
-        row: 'two',
-        meter: stale,
-        isTotal: true,
-        is: [1, 1],
-        without: { script: [delayUpdate] },
-      },
-      { quote: 'From then on, every read', script: [setDelay(30)], row: 'two', meter: stale, is: [0, 0] },
+      { quote: 'Bob saw a price that Ann’s quorum didn’t have yet', row: 'yours', ...withQuorums(2, 2, set('delay', 30), delayUpdate), meter: stale, isTotal: true, is: [1, 1], without: withQuorums(2, 2, delayUpdate) },
+      // New York is far behind, and Leo still hears “saved”.
+      { quote: 'From then on, every read in “W 2, R 2” finds his write', row: 'yours', ...withQuorums(2, 2, cut, set('delay', 300)), meter: stale, is: [0, 0], without: withQuorums(2, 1, cut, set('delay', 300)) },
     ],
   },
 } satisfies LessonClaims;

@@ -1,7 +1,7 @@
 /** What the judge of a shopping list knows of one edit. */
 
 import type { LoggedMessage } from '#/engine/running/ledger';
-import type { EntryOf } from '#/engine/sim';
+import type { EntryOf, Micros } from '#/engine/sim';
 import type { EditRequest, Phone } from './phones-protocol';
 
 export type SendReason = 'edit' | 'resend' | 'reply' | 'restart';
@@ -35,7 +35,7 @@ export type Fate =
   /** The first list didn't bring it to the other phone. */
   | { readonly type: 'waiting' }
   /** As `waiting`, and nothing that would send a list is left to happen. */
-  | { readonly type: 'stuck' }
+  | { readonly type: 'stuck'; readonly atUs: Micros }
   /** The last writer's list, which lacked it, replaced its phone's list. */
   | { readonly type: 'replaced'; readonly list: SentList; readonly isHarm: boolean }
   /** `list` brought a deleted addition back to a phone that had erased its tombstone. */

@@ -87,18 +87,20 @@ function explainArrival(edit: Edit, list: SentList, isOutdated: boolean): Explan
   };
 }
 
-function explainWait(edit: Edit, isStuck: boolean, { resends, resendUs }: Params): Explanation {
+function explainWait(edit: Edit, fate: Fate, { resends, resendUs }: Params): Explanation {
   const { name, other, their } = getNames(edit);
   const outlook = resends
     ? `A phone resends its list after ${formatDuration(Number(resendUs))} without a confirmation.`
     : 'A phone doesn’t resend, so the edit must wait for a later list.';
+  const isStuck = fate.type === 'stuck';
+  const ending = isStuck ? [markItem(OTHER_PHONE[edit.phone], fate.atUs, edit.item, edit.f !== 'add')] : [];
   const rest = isStuck
     ? `Only a later list could bring that edit to ${other}, and the edits had stopped. So the lists stay different until the next edit or restart, although the link is up.`
     : `So far, only ${name}’s phone knows of this edit. ${outlook}`;
   return {
     text: `${describeEdit(edit)}, but ${their} list ${describeFirstList(edit)}. ${rest}`,
     entries: listEntries([edit.first]),
-    marks: markStart(edit),
+    marks: [...markStart(edit), ...ending],
   };
 }
 
@@ -154,7 +156,7 @@ function explainFate(edit: Edit, fate: Fate, params: Params): Explanation {
       return explainArrival(edit, fate.list, fate.isOutdated);
     case 'waiting':
     case 'stuck':
-      return explainWait(edit, fate.type === 'stuck', params);
+      return explainWait(edit, fate, params);
     case 'replaced':
       return explainReplacement(edit, fate.list, fate.isHarm);
     case 'returned':

@@ -17,8 +17,11 @@ const SHOWN_US = (KEPT_GAPS - 2) * GAP_US;
 /** No list is on its way for as long as this many deletions take. */
 const MAX_DELETIONS = 32;
 
-/** `recovered`: an edit changed the other list, although its first list never came. */
-export type ListTag = Status | Fate['type'] | 'recovered' | 'deletion';
+/**
+ * `recovered`: an edit changed the other list, although its first list never came.
+ * `converged`: when it arrived, both lists had the same items.
+ */
+export type ListTag = Status | Fate['type'] | 'recovered' | 'converged' | 'deletion';
 
 interface PhoneFacts {
   readonly items: readonly string[];
@@ -292,7 +295,7 @@ export class ListJudge implements RunningJudge<ListFacts> {
     this.isStuck = true;
     const outcomes = [...K.pending, ...S.pending]
       .filter(({ item, isSuperseded }) => !isSuperseded && K.items.includes(item) !== S.items.includes(item))
-      .map((edit) => this.createOutcome(edit, { type: 'stuck' }));
+      .map((edit) => this.createOutcome(edit, { type: 'stuck', atUs: this.nowUs }));
     const shown = outcomes.filter(({ startUs }) => this.nowUs - startUs <= SHOWN_US);
     for (const outcome of shown) this.report(outcome);
     // If those edits have left the strips, a bar of its own says why the lists differ.
@@ -328,6 +331,9 @@ export class ListJudge implements RunningJudge<ListFacts> {
     const isDropped = edit.first?.end?.type === 'dropped';
     const isNews = !edit.isSuperseded && edit.otherHadItem !== (edit.f === 'add');
     if (fate.type === 'arrived' && isDropped && isNews) tags.push('recovered');
+    const { K, S } = this.phones;
+    const isEqual = K.items.length === S.items.length && K.items.every((item) => S.items.includes(item));
+    if (fate.type === 'arrived' && isEqual) tags.push('converged');
     const { params, nowUs } = this;
     return {
       id: edit.call,

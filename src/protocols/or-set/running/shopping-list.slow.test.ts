@@ -246,11 +246,12 @@ describe('the judge of a shopping list', () => {
 
   it('counts the items that differ and the resent lists, at the moment of each outcome', () => {
     for (const { name, recorded, oracle } of cases)
-      for (const { moment } of recorded.outcomes.keys()) {
+      for (const { moment, status, listTags } of recorded.outcomes.keys()) {
         const past = recorded.trace.filter(({ event }) => event <= moment.view.index);
         const differing = ['flour', 'cheese', 'pizza', 'ham', 'sushi'].filter(
           (item) => oracle.has('K', item, past.length) !== oracle.has('S', item, past.length),
         );
+        expect(listTags().includes('converged'), name).toBe(status === 'right' && differing.length === 0);
         const resends = past.filter(
           ({ type }, id) => type === 'sent' && past[id - 1]?.type === 'timer fired',
         );
@@ -592,6 +593,15 @@ describe('a list that erases its tombstones', () => {
         }
     }
     expect([...seen].filter((source) => /looked new|price of never/.test(source)).length).toBeGreaterThan(1);
+  });
+
+  it('piles tombstones up while the link is cut, and erases them once it has healed', () => {
+    const scripts = [[8, STOP, 2], [CUT, 8, STOP, 2], [CUT, 8, STOP, HEAL, 4]];
+    const counts = scripts.map((script) => {
+      const { view } = (play(script, [ERASE]).session.runs[0] as EndlessRun).getMoment();
+      return getPayloads(view).flatMap(({ removed }) => removed).length;
+    });
+    expect(counts).toEqual([0, 4, 0]);
   });
 
   it('undoes no deletion while its lists stay in order', () => {

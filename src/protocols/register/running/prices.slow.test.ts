@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { checkLinearizable } from '#/engine/checkers/linearizable/check-linearizable';
-import { checkOutcomes, playRuns } from '#/engine/running/conformance.fixture';
+import { checkOutcomes, crash, playRuns, restart, set } from '#/engine/running/conformance.fixture';
 import {
   type Claim,
   checkLimit,
@@ -34,7 +34,12 @@ const SIZES = (
     system,
     designs,
     seedCount,
-    runs: playRuns(system, designs, seedCount, []),
+    runs: playRuns(system, designs, seedCount, [
+      // W rises between a write and a stale read.
+      [set('w', 1), set('delay', 300), 4.5, set('w', cityCount), 12],
+      // Dublin misses an update, and is back for Bob's read.
+      [crash('dublin'), 4.75, restart('dublin'), 12],
+    ]),
   };
 });
 
