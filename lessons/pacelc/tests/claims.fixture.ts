@@ -8,7 +8,9 @@ const cut = { type: 'cut', link: 'york-singapore' } as const;
 const delayUpdate = { type: 'act', action: 'delay-update' } as const;
 
 /** A claim runs one row alone, and the sliders for W and R then set that row. So each claim names its quorums. */
-const withQuorums = (w: number, r: number, ...script: Script) => ({ script: [set('w', w), set('r', r), ...script] });
+const withQuorums = (w: number, r: number, ...script: Script) => ({
+  script: [set('w', w), set('r', r), ...script],
+});
 
 export default {
   // Without read repair, none of them is linearizable.
@@ -16,11 +18,41 @@ export default {
   steps: {
     'fresh-by-luck': [
       // Bob makes half of the reads, and the step's need shows that the stale ones are his.
-      { quote: 'Only Bob', row: 'yours', ...withQuorums(1, 1, set('delay', 300)), meter: stale, is: [50, 50] },
-      { quote: 'Bob reads before the update arrives', row: 'yours', ...withQuorums(1, 1, set('delay', 230)), meter: stale, is: [50, 50], without: withQuorums(1, 1, set('delay', 220)) },
-      { quote: 'Ann is only lucky', row: 'yours', ...withQuorums(1, 1, set('delay', 430)), meter: stale, is: [100, 100] },
-      { quote: 'Bob’s old price isn’t stale, because Leo hasn’t heard “saved” yet', row: 'yours', meter: stale, is: [0, 0], without: withQuorums(1, 1, set('delay', 300)) },
-      { quote: 'Leo waits for the longest round trip', row: 'yours', meter: { type: 'wait', clients: 'Writes' }, is: [660, 660] },
+      {
+        quote: 'Only Bob',
+        row: 'yours',
+        ...withQuorums(1, 1, set('delay', 300)),
+        meter: stale,
+        is: [50, 50],
+      },
+      {
+        quote: 'Bob reads before the update arrives',
+        row: 'yours',
+        ...withQuorums(1, 1, set('delay', 230)),
+        meter: stale,
+        is: [50, 50],
+        without: withQuorums(1, 1, set('delay', 220)),
+      },
+      {
+        quote: 'Ann is only lucky',
+        row: 'yours',
+        ...withQuorums(1, 1, set('delay', 430)),
+        meter: stale,
+        is: [100, 100],
+      },
+      {
+        quote: 'Bob’s old price isn’t stale, because Leo hasn’t heard “saved” yet',
+        row: 'yours',
+        meter: stale,
+        is: [0, 0],
+        without: withQuorums(1, 1, set('delay', 300)),
+      },
+      {
+        quote: 'Leo waits for the longest round trip',
+        row: 'yours',
+        meter: { type: 'wait', clients: 'Writes' },
+        is: [660, 660],
+      },
     ],
     'stale-despite-overlap': [
       { quote: 'W 3, R 1', row: 'yours', meter: stale, is: [50, 50] },
@@ -41,9 +73,24 @@ export default {
       },
     ],
     'go-backwards': [
-      { quote: 'Bob saw a price that Ann’s quorum didn’t have yet', row: 'yours', ...withQuorums(2, 2, set('delay', 30), delayUpdate), meter: stale, isTotal: true, is: [1, 1], without: withQuorums(2, 2, delayUpdate) },
+      {
+        quote: 'Bob saw a price that Ann’s quorum didn’t have yet',
+        row: 'yours',
+        ...withQuorums(2, 2, set('delay', 30), delayUpdate),
+        meter: stale,
+        isTotal: true,
+        is: [1, 1],
+        without: withQuorums(2, 2, delayUpdate),
+      },
       // New York is far behind, and Leo still hears “saved”.
-      { quote: 'From then on, every read in “W 2, R 2” finds his write', row: 'yours', ...withQuorums(2, 2, cut, set('delay', 300)), meter: stale, is: [0, 0], without: withQuorums(2, 1, cut, set('delay', 300)) },
+      {
+        quote: 'From then on, every read in “W 2, R 2” finds his write',
+        row: 'yours',
+        ...withQuorums(2, 2, cut, set('delay', 300)),
+        meter: stale,
+        is: [0, 0],
+        without: withQuorums(2, 1, cut, set('delay', 300)),
+      },
     ],
   },
 } satisfies LessonClaims;

@@ -596,7 +596,11 @@ describe('a list that erases its tombstones', () => {
   });
 
   it('piles tombstones up while the link is cut, and erases them once it has healed', () => {
-    const scripts = [[8, STOP, 2], [CUT, 8, STOP, 2], [CUT, 8, STOP, HEAL, 4]];
+    const scripts = [
+      [8, STOP, 2],
+      [CUT, 8, STOP, 2],
+      [CUT, 8, STOP, HEAL, 4],
+    ];
     const counts = scripts.map((script) => {
       const { view } = (play(script, [ERASE]).session.runs[0] as EndlessRun).getMoment();
       return getPayloads(view).flatMap(({ removed }) => removed).length;
