@@ -1,21 +1,15 @@
 /** Judges a price that keeps changing. A read is stale if it misses a price that was confirmed or shown before it began. */
 
 import { asMessage } from '#/engine/contracts/selectors';
+import { type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation, Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Params } from '#/engine/sim';
 import { capitalize, formatDuration, formatList } from '#/engine/text';
 import { second } from '#/engine/units';
 import { type Cell, getLatestVersion, mergeLatest, readCell } from '../cell';
 import type { RegisterMessages } from '../types';
-import {
-  describeMissedUpdate,
-  describeSilence,
-  describeTimeout,
-  findOnlyObstacle,
-  listReplies,
-  type Obstacle,
-} from './read-round';
-import { type Completion, findMessage, type LoggedRequest, listEntries, RequestLog } from './request-log';
+import { describeMissedUpdate, describeSilence, describeTimeout, listReplies } from './read-round';
+import { type Completion, findMessage, type LoggedRequest, RequestLog } from './request-log';
 
 export const FIRST_PRICE = '$10';
 const CITY_NAMES: Readonly<Record<string, string>> = {
@@ -27,11 +21,8 @@ const HOMES = { leo: 'singapore', bob: 'dublin', ann: 'york' };
 /** A write is drawn with a read only if it is this recent, or the read would be a sliver. */
 const MAX_DRAWN_US = 1.5 * second;
 
-/**
- * An obstacle is the one reason for an error. `stale despite overlap`: R + W > N when the read began.
- * `fresh from afar`: the reader's own city lacked the confirmed price, and another had it.
- */
-export type PriceTag = Status | Obstacle | 'stale despite overlap' | 'fresh from afar';
+/** `stale despite overlap`: R + W > N when the read began. */
+export type PriceTag = Status | 'stale despite overlap';
 
 export interface PriceFacts {
   readonly copies: Readonly<Record<string, { readonly price: string; readonly isOld: boolean }>>;
@@ -45,7 +36,7 @@ interface ShownPrice {
   readonly cell: Cell;
   readonly client: string;
   readonly startUs: number;
-  readonly messages: LoggedRequest['messages'];
+  readonly messages: readonly LoggedMessage[];
 }
 
 /** What a read met. */
@@ -101,7 +92,7 @@ function explainStaleRead(
   hasOverlap: boolean,
 ): Explanation {
   const quorum = listQuorum(request, answer);
-  const written = listQuorum(write, (findMessage(write, 'answer') as LoggedRequest['messages'][number]).sent);
+  const written = listQuorum(write, (findMessage(write, 'answer') as LoggedMessage).sent);
   const updates = write.messages.filter(({ sent }) => sent.kind === 'store' && quorum.includes(sent.to));
   const causes = updates.map(
     (update) =>
@@ -232,8 +223,6 @@ export function createPriceJudge(
     if (outcome === 'ok' && !read) confirmed = request;
     const tags: PriceTag[] = [status];
     if (isStale && read.hasOverlap) tags.push('stale despite overlap');
-    if (status === 'right' && read?.ownCell && lacks(read.ownCell, read.confirmed))
-      tags.push('fresh from afar');
     const result = `${read ? 'read' : 'saved'} ${observation.value}`;
     const person =
       outcome === 'ok' ? { status, text: result, waitUs: at - request.startUs } : { status, text: status };
@@ -244,7 +233,7 @@ export function createPriceJudge(
       startUs: request.startUs,
       endUs: at,
       status,
-      listTags: () => [...tags, findOnlyObstacle(request) ?? status],
+      listTags: () => tags,
       explain: () => explainRequest(request, read),
     });
   }

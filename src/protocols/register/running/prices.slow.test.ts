@@ -1,10 +1,8 @@
-import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import { checkLinearizable } from '#/engine/checkers/linearizable/check-linearizable';
-import { playRandomly } from '#/engine/running/random-play.fixture';
+import { checkOutcomes, crash, playRuns, restart, set } from '#/engine/running/conformance.fixture';
 import {
   type Claim,
-  checkClaims,
   checkLimit,
   checkOperations,
   listOfCall,
@@ -35,7 +33,13 @@ const SIZES = (
     cityCount,
     system,
     designs,
-    plays: range(seedCount).map((seed) => playRandomly(system, designs, seed)),
+    seedCount,
+    runs: playRuns(system, designs, seedCount, [
+      // W rises between a write and a stale read.
+      [set('w', 1), set('delay', 300), 4.5, set('w', cityCount), 12],
+      // Dublin misses an update, and is back for Bob's read.
+      [crash('dublin'), 4.75, restart('dublin'), 12],
+    ]),
   };
 });
 
@@ -57,58 +61,53 @@ const listNewerReads = (trace: readonly Entry[], read: OperationRecord) =>
       parsePrice(observation?.value) > parsePrice(read.observation?.value),
   );
 
-describe.each(SIZES)('the judge of prices in $cityCount cities', ({ system, designs, plays }) => {
+describe.each(SIZES)('the judge of prices in $cityCount cities', ({ system, designs, seedCount, runs }) => {
   it('finds a stale read if the whole history is not linearizable, and only then if every write was answered', () => {
-    for (const { runs } of plays)
-      for (const { trace, outcomes } of runs) {
-        const operations = extractOperations(trace)
-          .filter(({ f, outcome }) => f === 'write' || outcome === 'ok')
-          .map(({ id, f, value, outcome, observation, invokedEntry, completedEntry }) => ({
-            process: id,
-            type: f,
-            value: f === 'write' ? value : (observation?.value ?? null),
-            start: invokedEntry,
-            end: outcome === 'ok' ? completedEntry : null,
-            outcome: outcome === 'open' ? 'unknown' : outcome,
-          }));
-        const { verdict } = checkLinearizable({ name: '', initial: FIRST_PRICE, operations }, 'register');
-        expect(['ok', 'violated']).toContain(verdict);
-        const isViolated = verdict === 'violated';
-        if (isViolated || listWrites(trace).every(({ outcome }) => outcome === 'ok'))
-          expect([...outcomes.keys()].some(({ status }) => status === 'wrong')).toBe(isViolated);
-      }
+    for (const { trace, outcomes } of runs) {
+      const operations = extractOperations(trace)
+        .filter(({ f, outcome }) => f === 'write' || outcome === 'ok')
+        .map(({ id, f, value, outcome, observation, invokedEntry, completedEntry }) => ({
+          process: id,
+          type: f,
+          value: f === 'write' ? value : (observation?.value ?? null),
+          start: invokedEntry,
+          end: outcome === 'ok' ? completedEntry : null,
+          outcome: outcome === 'open' ? 'unknown' : outcome,
+        }));
+      const { verdict } = checkLinearizable({ name: '', initial: FIRST_PRICE, operations }, 'register');
+      expect(['ok', 'violated']).toContain(verdict);
+      const isViolated = verdict === 'violated';
+      if (isViolated || listWrites(trace).every(({ outcome }) => outcome === 'ok'))
+        expect([...outcomes.keys()].some(({ status }) => status === 'wrong')).toBe(isViolated);
+    }
   });
 
   it('agrees with the spec on every read', () => {
     let staleCount = 0;
-    for (const [seed, { runs }] of plays.entries())
-      for (const [row, { trace, outcomes }] of runs.entries()) {
-        const writes = listWrites(trace);
-        const statuses = new Map([...outcomes.keys()].map(({ id, status }) => [id, status]));
-        for (const read of extractOperations(trace).filter(
-          ({ f, outcome }) => f === 'read' && outcome === 'ok',
-        )) {
-          const price = read.observation?.value ?? null;
-          // The spec lets a write without an answer take effect at any later time. Here, each has its version.
-          const ended = writes.map((write) =>
-            write.value === price && write.outcome === 'unknown'
-              ? { ...write, outcome: 'ok' as const }
-              : write,
-          );
-          const isStale =
-            findMissedWrite(ended, price, read) !== undefined || listNewerReads(trace, read).length > 0;
-          expect(statuses.get(read.id), `seed ${seed}, row ${row}, ${read.id}`).toBe(
-            isStale ? 'wrong' : 'right',
-          );
-          if (row === 1) expect(findMissedWrite(ended, price, read)).toBeUndefined();
-          staleCount += Number(isStale);
-        }
+    for (const [index, { row, trace, outcomes }] of runs.entries()) {
+      const writes = listWrites(trace);
+      const statuses = new Map([...outcomes.keys()].map(({ id, status }) => [id, status]));
+      for (const read of extractOperations(trace).filter(
+        ({ f, outcome }) => f === 'read' && outcome === 'ok',
+      )) {
+        const price = read.observation?.value ?? null;
+        // The spec lets a write without an answer take effect at any later time. Here, each has its version.
+        const ended = writes.map((write) =>
+          write.value === price && write.outcome === 'unknown' ? { ...write, outcome: 'ok' as const } : write,
+        );
+        const isStale =
+          findMissedWrite(ended, price, read) !== undefined || listNewerReads(trace, read).length > 0;
+        expect(statuses.get(read.id), `run ${index}, row ${row}, ${read.id}`).toBe(
+          isStale ? 'wrong' : 'right',
+        );
+        if (row === 1) expect(findMissedWrite(ended, price, read)).toBeUndefined();
+        staleCount += Number(isStale);
       }
-    expect(staleCount).toBeGreaterThan(plays.length);
+    }
+    expect(staleCount).toBeGreaterThan(seedCount);
   });
 
-  it('takes each outcome from its operation', () =>
-    plays.flatMap(({ runs }) => runs).forEach(checkOperations));
+  it('takes each outcome from its operation', () => runs.forEach(checkOperations));
 
   it('says that the timeout is crossed exactly where the delay makes a request fail', () =>
     checkLimit(system, designs, 'delay'));
@@ -227,22 +226,28 @@ function listClaims(trace: readonly Entry[], op: OperationRecord, all: readonly 
   ];
 }
 
-describe.each(SIZES)('the explanations of prices in $cityCount cities', ({ plays }) => {
-  it('say only what the raw trace shows, at once and later', () => {
-    const seen = new Set<string>();
-    const known = new Set<string>();
-    for (const { trace, outcomes } of plays.flatMap(({ runs }) => runs)) {
+describe.each(SIZES)('the explanations of prices in $cityCount cities', ({ cityCount, runs }) => {
+  it('say only what the raw trace shows, at once and later', () =>
+    checkOutcomes(runs, ['stale despite overlap'], ({ trace, params }) => {
       const [operations, messages] = [extractOperations(trace), traceMessages(trace)];
-      for (const [outcome, firstText] of outcomes) {
-        const claims = listClaims(
-          trace,
-          operations.find(({ id }) => id === outcome.id) as OperationRecord,
-          messages,
-        );
-        for (const text of new Set([firstText, outcome.explain().text])) checkClaims(text, claims, seen);
-        for (const [pattern] of claims) known.add(pattern.source);
-      }
-    }
-    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
-  });
+      return (outcome) => {
+        const op = operations.find(({ id }) => id === outcome.id) as OperationRecord;
+        const getQuorum = (param: string) =>
+          Number(
+            trace
+              .slice(0, op.invokedEntry)
+              .flatMap((entry) =>
+                entry.type === 'command' && entry.command.verb === 'set' && entry.command.param === param
+                  ? entry.command.value
+                  : [],
+              )
+              .at(-1) ?? params[param],
+          );
+        // The other tests check the statuses.
+        const tags: string[] = [outcome.status];
+        if (outcome.status === 'wrong' && getQuorum('readQuorum') + getQuorum('writeQuorum') > cityCount)
+          tags.push('stale despite overlap');
+        return { tags, claims: listClaims(trace, op, messages) };
+      };
+    }));
 });
