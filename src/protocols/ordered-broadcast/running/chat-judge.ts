@@ -1,18 +1,11 @@
 /** Follows each post until every copy shows it, and each read until it is answered. */
 
 import { asMessage } from '#/engine/contracts/selectors';
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import { KEPT_GAPS } from '#/engine/running/session';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
-import {
-  type Account,
-  createExplainer,
-  type Flight,
-  type Journey,
-  type Read,
-  toExplanation,
-} from './explain-chat';
+import { type Account, createExplainer, type Journey, type Read, toExplanation } from './explain-chat';
 import {
   type ChatMessages,
   type ChatParams,
@@ -81,7 +74,7 @@ export class ChatJudge implements RunningJudge<ChatFacts> {
   /** By call, in the order of writing. */
   private readonly posts = new Map<string, TrackedPost>();
   private readonly reads = new Map<string, TrackedRead>();
-  private readonly flights = new Map<string, Flight>();
+  private readonly ledger = new Ledger(() => null);
   /** By server. */
   private readonly visiblePosts = new Map<string, readonly ChatPost[]>();
   /** The posts that this event has brought to their last screen in order. */
@@ -106,8 +99,9 @@ export class ChatJudge implements RunningJudge<ChatFacts> {
 
   onEntry(entry: Entry): void {
     this.nowUs = entry.at;
-    if (entry.type === 'sent') this.onSent(entry);
-    else if (entry.type === 'delivered' || entry.type === 'dropped') this.onMessageEnd(entry);
+    const message = this.ledger.read(entry);
+    if (message?.end) this.onMessageEnd(message, message.end);
+    else if (message) this.onSent(message);
     else if (entry.type === 'timer fired') this.onDeadline(entry.name);
     else if (entry.type !== 'persisted') return;
     else if (entry.key === 'written') this.onWritten(entry.value as ChatPost);
@@ -124,32 +118,28 @@ export class ChatJudge implements RunningJudge<ChatFacts> {
     );
   }
 
-  private onSent(sent: EntryOf<'sent'>): void {
+  private onSent(message: LoggedMessage): void {
+    const { sent } = message;
     const { kind, body } = asMessage<ChatMessages>(sent);
-    const flight = { sent, end: null };
-    this.flights.set(getMessageKey(sent), flight);
-    for (const { firstTries } of this.listCarried(sent)) firstTries[sent.to] ??= flight;
+    for (const { firstTries } of this.listCarried(sent)) firstTries[sent.to] ??= message;
     if (kind === 'rejected') this.reject(body.call, sent.from, false);
     if (kind !== 'read' && kind !== 'readReply') return;
     if (sent.from === getUserId(sent.to)) {
       const written = [...this.posts.values()];
       const saved = written.filter(({ answeredUs }) => answeredUs !== null);
-      this.reads.set(body.call, { server: sent.to, startUs: sent.at, flights: [], written, saved });
-    } else if (sent.to !== getUserId(sent.from)) this.reads.get(body.call)?.flights.push(flight);
+      this.reads.set(body.call, { server: sent.to, startUs: sent.at, messages: [], written, saved });
+    } else if (sent.to !== getUserId(sent.from)) this.reads.get(body.call)?.messages.push(message);
     else if (kind === 'readReply') this.onRead(body.call, body.shown);
   }
 
-  private onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {
-    const flight = this.flights.get(getMessageKey(end)) as Flight;
-    this.flights.delete(getMessageKey(end));
-    flight.end = end;
+  private onMessageEnd(message: LoggedMessage, end: EntryOf<'delivered' | 'dropped'>): void {
     if (end.type === 'dropped') {
       if (end.from === getUserId(end.to))
-        this.reject((flight.sent.body as { call: string }).call, end.to, true);
+        this.reject((message.sent.body as { call: string }).call, end.to, true);
       return;
     }
-    for (const tracked of this.listCarried(flight.sent)) {
-      tracked.arrivals[end.to] ??= flight;
+    for (const tracked of this.listCarried(message.sent)) {
+      tracked.arrivals[end.to] ??= message;
       if (end.kind !== 'saved') continue;
       tracked.answeredUs = end.at;
       this.update(tracked);

@@ -1,10 +1,11 @@
 import { bisector, group, least, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
+import { checkOutcomes, cut, listSeeds, playScript, REPAIR, set } from '#/engine/running/conformance.fixture';
 import type { EndlessRun, KeptOutcome } from '#/engine/running/endless-run';
 import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
 import type { RunningSystem } from '#/engine/running/running-system';
 import { getLinkId } from '#/engine/running/session';
-import { type Claim, checkClaims, parseMs, traceMessages } from '#/engine/running/trace-oracle.fixture';
+import { type Claim, parseMs, traceMessages } from '#/engine/running/trace-oracle.fixture';
 import type { Entry, OperationRecord } from '#/engine/sim';
 import { findMissingCause, findOrderConflict, findStaleRead } from '../anomalies';
 import type { ChatFacts } from './chat-judge';
@@ -32,12 +33,7 @@ function playOffline(
   gaps: number,
   links = system.cuttable,
 ) {
-  const recording = recordSession(system, orders.map(toDesign));
-  for (const link of links.map(getLinkId)) recording.session.apply({ type: 'cut', link });
-  recording.waitGaps(gaps);
-  recording.session.apply({ type: 'repair' });
-  recording.waitGaps(8);
-  return recording;
+  return playScript(system, orders.map(toDesign), [...links.map(getLinkId).map(cut), gaps, REPAIR, 8]);
 }
 
 /** Reads a trace by the posts' texts, which are unique in a short run. Times are entry ids. */
@@ -137,7 +133,7 @@ function readTrace(trace: readonly Entry[], order: string, hub: string) {
 
 const cases = STORIES.flatMap(({ system, hub, harms, orders }) =>
   [
-    ...range(10).map((seed) => ({
+    ...listSeeds(10).map((seed) => ({
       recording: playRandomly(system, orders.map(toDesign), 5 * seed + 6),
       played: orders,
     })),
@@ -284,7 +280,7 @@ describe('the judge of a running chat', () => {
         const hasPile = () =>
           Object.values((run.getMoment().facts as ChatFacts).heldCounts).some((count) => count > 1);
         wait((3 + start / 2) * teamChat.gapUs);
-        session.apply({ type: 'cut', link });
+        session.apply(cut(link));
         for (let step = 0; step < 200 && !hasPile(); step++) wait(teamChat.gapUs / 14);
         expect(
           run.outcomes.flatMap((outcome) => outcome.listTags()),
@@ -294,10 +290,10 @@ describe('the judge of a running chat', () => {
   });
 
   it.each(STORIES)('is never late because of a slider’s delay alone: $harms', ({ system, orders }) => {
-    const { session, runs, waitGaps } = recordSession(system, orders.map(toDesign));
-    for (const [slider, { max }] of Object.entries(system.sliders))
-      if (slider !== 'loss') session.apply({ type: 'set', slider, value: max });
-    waitGaps(12);
+    const delays = Object.entries(system.sliders).flatMap(([id, { max }]) =>
+      id === 'loss' ? [] : set(id, max),
+    );
+    const { runs } = playScript(system, orders.map(toDesign), [...delays, 12]);
     for (const { status } of runs.flatMap(listFinalOutcomes)) expect(status).not.toBe('unknown');
   });
 });
@@ -529,13 +525,10 @@ function listClaims(test: Case, outcome: KeptOutcome): Claim[] {
 }
 
 it('explains a request only with what the raw trace shows', () => {
-  const seen = new Set<string>();
-  let patterns: string[] = [];
-  for (const test of cases)
-    for (const [outcome, text] of test.recorded.outcomes) {
-      const claims = listClaims(test, outcome);
-      checkClaims(text, claims, seen);
-      patterns = claims.map(([{ source }]) => source);
-    }
-  expect(patterns.filter((source) => !seen.has(source))).toEqual([]);
+  const runs = cases.map((test) => ({ ...test.recorded, test }));
+  // The status is checked above, and each tag by the claim of its sentence.
+  checkOutcomes(runs, ['held', 'piled up', 'held at home', 'overtaken'], ({ test }) => (outcome) => ({
+    tags: outcome.listTags(),
+    claims: listClaims(test, outcome),
+  }));
 });

@@ -1,20 +1,15 @@
 /** Says what became of a post or a read. Every cause is read from the messages that carried it. */
 
+import { type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
-import type { Entry, EntryOf, Micros } from '#/engine/sim';
+import type { Entry, Micros } from '#/engine/sim';
 import { formatCount, formatDuration } from '#/engine/text';
 import { type ChatParams, type ChatPost, hasCoordinator, MAX_BACKLOG } from './roles';
 import type { Story } from './story';
 
-export interface Flight {
-  readonly sent: EntryOf<'sent'>;
-  /** Null while it is on its way. */
-  end: EntryOf<'delivered' | 'dropped'> | null;
-}
-
 /** An explanation whose words are fixed, but whose messages may still be on their way. */
 export interface Account extends Pick<Explanation, 'text' | 'marks'> {
-  readonly flights: readonly (Flight | undefined)[];
+  readonly messages: readonly (LoggedMessage | undefined)[];
 }
 
 /** A post's way to the servers. Each record is by server. */
@@ -22,8 +17,8 @@ export interface Journey {
   readonly post: ChatPost;
   readonly startUs: Micros;
   /** The first message that was to bring it there, and the first that did. */
-  readonly firstTries: Record<string, Flight>;
-  readonly arrivals: Record<string, Flight>;
+  readonly firstTries: Record<string, LoggedMessage>;
+  readonly arrivals: Record<string, LoggedMessage>;
   readonly showings: Record<string, Entry>;
   /** When its writer saw it, or was told that it is saved. */
   answeredUs: Micros | null;
@@ -33,7 +28,7 @@ export interface Read {
   readonly server: string;
   readonly startUs: Micros;
   /** Its messages between servers. */
-  readonly flights: Flight[];
+  readonly messages: LoggedMessage[];
 }
 
 type LaneMark = Explanation['marks'][number];
@@ -52,8 +47,8 @@ const markWriting = ({ post, startUs }: Journey): LaneMark => ({
   tone: 'plain',
 });
 
-function describeFate(flight: Flight | undefined): string {
-  const end = flight?.end;
+function describeFate(message: LoggedMessage | undefined): string {
+  const end = message?.end;
   if (!end) return 'was still on its way';
   if (end.type === 'delivered') return 'was still held back';
   if (end.reason === 'cut') return 'had been stopped by a cut';
@@ -66,12 +61,12 @@ const describeAbsence = (journey: Journey, node: string) =>
 
 const listTries = (journey: Journey, node: string) => [journey.firstTries[node], journey.arrivals[node]];
 
-export function toExplanation({ text, marks, flights }: Account): Explanation {
-  const drawn = [...new Set(flights)].filter((flight) => flight !== undefined);
+export function toExplanation({ text, marks, messages }: Account): Explanation {
+  const drawn = [...new Set(messages)].filter((message) => message !== undefined);
   return {
     text,
     marks,
-    entries: drawn.flatMap(({ sent, end }) => (end ? [sent, end] : [sent])),
+    entries: listEntries(drawn),
     omitsRepeats: drawn.some(({ sent, end }) => end?.type === 'dropped' && 'posts' in Object(sent.body)),
   };
 }
@@ -97,7 +92,7 @@ export function createExplainer({ users, nameServer: name }: Story, params: Chat
       const { author } = journey.post;
       return {
         text: `${describeMissingCause(journey, cause, node)}, but ${name(node)} showed the second anyway.`,
-        flights: [cause.arrivals[author], cause.firstTries[node], journey.arrivals[node]],
+        messages: [cause.arrivals[author], cause.firstTries[node], journey.arrivals[node]],
         marks: [markWriting(journey), ...markShowing(journey, node, 'harm')],
       };
     },
@@ -106,7 +101,7 @@ export function createExplainer({ users, nameServer: name }: Story, params: Chat
     explainSwap(journey: Journey, other: Journey, node: string, witness: string, isHarm: boolean): Account {
       return {
         text: `${name(witness)} showed ${quote(other)} first. ${name(node)} showed ${quote(journey)} first, because ${quote(other)} ${describeAbsence(other, node)}.${getSwapNote()}`,
-        flights: [
+        messages: [
           other.firstTries[node],
           other.arrivals[witness],
           journey.arrivals[node],
@@ -127,7 +122,7 @@ export function createExplainer({ users, nameServer: name }: Story, params: Chat
           : `${name(node)} held ${quote(journey)} back. ${name(coordinator)} had put ${quote(missing)} before it, and that message ${describeAbsence(missing, node)}.`;
       return {
         text,
-        flights: [
+        messages: [
           order === 'causal' ? missing.arrivals[journey.post.author] : undefined,
           missing.firstTries[node],
           journey.arrivals[node],
@@ -144,7 +139,7 @@ export function createExplainer({ users, nameServer: name }: Story, params: Chat
       if (journey.answeredUs !== null)
         return {
           text: `${name(node)} still lacked ${quote(journey)}, which ${describeAbsence(journey, node)}.`,
-          flights: [...listRequests(journey), journey.firstTries[node]],
+          messages: [...listRequests(journey), journey.firstTries[node]],
           marks,
         };
       const obstacle = journey.arrivals[coordinator]
@@ -155,7 +150,7 @@ export function createExplainer({ users, nameServer: name }: Story, params: Chat
         : `${quote(journey)} must go through ${name(coordinator)}, ${obstacle}`;
       return {
         text: `${noAnswer(author)} ${reason}.`,
-        flights: [...listRequests(journey), journey.firstTries[author]],
+        messages: [...listRequests(journey), journey.firstTries[author]],
         marks,
       };
     },
@@ -171,7 +166,7 @@ export function createExplainer({ users, nameServer: name }: Story, params: Chat
       const heldUs = Number(journey.showings[node]?.at) - Number(journey.arrivals[node]?.end?.at);
       return {
         text: `${hold.text} The wait ended after ${formatDuration(heldUs)}.`,
-        flights: hold.flights,
+        messages: hold.messages,
         marks: [...hold.marks, ...markShowing(journey, node, 'ok')],
       };
     },
@@ -191,7 +186,7 @@ export function createExplainer({ users, nameServer: name }: Story, params: Chat
       ];
       return {
         text: sentences.filter(Boolean).join(' '),
-        flights: Object.keys(users).flatMap((node) => listTries(journey, node)),
+        messages: Object.keys(users).flatMap((node) => listTries(journey, node)),
         marks: [
           markWriting(journey),
           ...nodes.flatMap((node) =>
@@ -203,14 +198,14 @@ export function createExplainer({ users, nameServer: name }: Story, params: Chat
 
     /** @param missing A post from before the read that it lacks. */
     explainRead(
-      { server, startUs, flights }: Read,
+      { server, startUs, messages }: Read,
       endUs: Micros,
       missing: Journey | undefined,
       isStale: boolean,
     ): Account {
-      const source = flights.length > 0 ? coordinator : server;
+      const source = messages.length > 0 ? coordinator : server;
       const wait =
-        flights.length > 0
+        messages.length > 0
           ? `waited ${formatDuration(endUs - startUs)} to read the only copy`
           : 'read his server’s copy at once';
       const start = `${users[server]} ${wait}.`;
@@ -221,14 +216,19 @@ export function createExplainer({ users, nameServer: name }: Story, params: Chat
         tone,
       });
       if (!missing)
-        return { text: `${start} It had every saved message.`, flights, marks: [mark('up to date', 'ok')] };
+        return { text: `${start} It had every saved message.`, messages, marks: [mark('up to date', 'ok')] };
       const { author } = missing.post;
       const text = isStale
         ? `${users[author]}’s ${quote(missing)} was already saved, but ${describeAbsence(missing, source)}.`
         : `It lacked ${quote(missing)}, but when he began, ${users[author]} hadn’t been told that it was saved.`;
       return {
         text: `${start} ${text}`,
-        flights: [...flights, ...listRequests(missing), missing.firstTries[source], missing.arrivals[author]],
+        messages: [
+          ...messages,
+          ...listRequests(missing),
+          missing.firstTries[source],
+          missing.arrivals[author],
+        ],
         marks: isStale
           ? [
               { node: author, at: missing.answeredUs ?? 0, label: 'saved', tone: 'stored' },
@@ -238,9 +238,9 @@ export function createExplainer({ users, nameServer: name }: Story, params: Chat
       };
     },
 
-    explainUnansweredRead: ({ server, startUs, flights }: Read): Account => ({
-      text: `${noAnswer(server)} Only ${name(coordinator)} has a copy, and ${flights.length > 1 ? 'its answer' : 'the read'} ${describeFate(flights.at(-1))}.`,
-      flights,
+    explainUnansweredRead: ({ server, startUs, messages }: Read): Account => ({
+      text: `${noAnswer(server)} Only ${name(coordinator)} has a copy, and ${messages.length > 1 ? 'its answer' : 'the read'} ${describeFate(messages.at(-1))}.`,
+      messages,
       marks: [{ node: server, at: startUs, label: 'reads', tone: 'waiting' }],
     }),
 
@@ -248,7 +248,7 @@ export function createExplainer({ users, nameServer: name }: Story, params: Chat
       text: isDown
         ? `${name(server)} was down, so ${users[server]} could do nothing.`
         : `${name(server)} took no more, because ${MAX_BACKLOG} messages were unconfirmed. That is this simulation’s limit.`,
-      flights: [],
+      messages: [],
       marks: [{ node: server, at, label: isDown ? 'down' : 'full', tone: 'waiting' }],
     }),
   };
