@@ -1,6 +1,6 @@
 /** Follows each comment and each page view to its answers or its timeout. */
 
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
 import { placeKey } from '../placement';
@@ -35,7 +35,7 @@ export function createCommentsJudge(
 ): RunningJudge<CommentFacts> {
   const viralShard = `shard${placeKey(VIRAL_VIDEO, params.shards, params.placement)}`;
   const requests = new Map<number, TrackedRequest>();
-  const flights = new Map<string, TrackedRequest>();
+  const ledger = new Ledger(({ body }) => requests.get((body as Comment).id));
   const queues = new Map<string, readonly TrackedRequest[]>();
   let rejectedCount = 0;
   let unansweredCount = 0;
@@ -62,20 +62,14 @@ export function createCommentsJudge(
     report({ id, node, startUs, endUs, status: getStatus(request, end), listTags: () => tags, explain });
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
-    const request = requests.get((sent.body as Comment).id);
-    if (!request) return;
-    request.entries.push(sent);
-    flights.set(getMessageKey(sent), request);
+  function onSent(request: TrackedRequest, message: LoggedMessage): void {
+    const { sent } = message;
+    request.messages.push(message);
     if (sent.from === 'app') request.shards.push(sent.to);
     else queues.set(sent.from, queues.get(sent.from)?.filter((other) => other !== request) ?? []);
   }
 
-  function onEnded(end: EntryOf<'delivered' | 'dropped'>): void {
-    const request = flights.get(getMessageKey(end));
-    if (!request) return;
-    flights.delete(getMessageKey(end));
-    request.entries.push(end);
+  function onEnded(request: TrackedRequest, end: EntryOf<'delivered' | 'dropped'>): void {
     if (end.type === 'dropped') request.failure ??= end;
     else if (end.kind === 'comment') {
       const queue = queues.get(end.to) ?? [];
@@ -87,6 +81,7 @@ export function createCommentsJudge(
 
   return {
     onEntry(entry: Entry) {
+      const message = ledger.read(entry);
       if (entry.type === 'invoked') {
         const [video, isPage] = [Number(entry.value), entry.f !== 'write'];
         requests.set(getRequestId(entry.op), {
@@ -94,11 +89,11 @@ export function createCommentsJudge(
           video,
           isPage,
           shards: [],
-          entries: [],
+          messages: [],
           answerCount: 0,
         });
-      } else if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
+      } else if (message?.subject && message.end) onEnded(message.subject, message.end);
+      else if (message?.subject) onSent(message.subject, message);
       else if (entry.type === 'timer fired' && entry.node === 'app') {
         const request = requests.get(Number(entry.name.split(' ')[1]));
         if (request) judge(request, 'timeout', entry.at);

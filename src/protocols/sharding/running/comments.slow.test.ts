@@ -1,16 +1,18 @@
-import { cross, group, range } from 'd3-array';
+import { cross, group } from 'd3-array';
 import { expect, it } from 'vitest';
-import { createSnapshot } from '#/engine/results/snapshot';
-import { createEndlessSimulation } from '#/engine/running/endless-run';
-import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
-import type { Change, Design } from '#/engine/running/session';
 import {
-  type Claim,
-  checkClaims,
-  type TracedMessage,
-  traceMessages,
-} from '#/engine/running/trace-oracle.fixture';
-import type { Entry, HistoryEvent } from '#/engine/sim';
+  checkOutcomes,
+  claim,
+  crash,
+  playRuns,
+  playScript,
+  replayRun,
+  set,
+} from '#/engine/running/conformance.fixture';
+import { listFinalOutcomes } from '#/engine/running/random-play.fixture';
+import type { Design } from '#/engine/running/session';
+import { type TracedMessage, traceMessages } from '#/engine/running/trace-oracle.fixture';
+import type { Entry } from '#/engine/sim';
 import { commentsSpec } from '../spec';
 import type { Comment } from '../types';
 import { comments } from './comments';
@@ -23,40 +25,13 @@ const DESIGNS: readonly Design[] = [
 const FATES: Readonly<Record<string, string>> = { lost: 'got lost', cut: 'hit the cut link' };
 const SHARDS: Readonly<Record<string, string>> = { A: 'shard0', B: 'shard1', C: 'shard2' };
 
-function play(load: number, hot: number, gaps: number, designs = DESIGNS, ...changes: Change[]) {
-  const recording = recordSession(comments, designs);
-  recording.session.apply({ type: 'set', slider: 'load', value: load });
-  recording.session.apply({ type: 'set', slider: 'hot', value: hot });
-  recording.waitGaps(gaps);
-  for (const change of changes) recording.session.apply(change);
-  recording.waitGaps(12);
-  return recording;
-}
-
-const runs = [
-  ...range(12).map((seed) => playRandomly(comments, DESIGNS, seed)),
-  play(140, 70, 45, DESIGNS, { type: 'crash', node: 'shard1' }),
-].flatMap(({ session, runs: recorded }) =>
-  recorded.map((run, row) => ({ ...run, row, nowUs: session.nowUs })),
-);
+const runs = playRuns(comments, DESIGNS, 12, [[set('load', 140), set('hot', 70), 45, crash('shard1'), 12]]);
 
 const read = ({ sent }: TracedMessage) => sent.body as Comment;
 
 it('finds exactly the saved and rejected comments that the spec finds in the whole history', () => {
   for (const run of runs) {
-    const history: HistoryEvent[] = [];
-    const simulation = createEndlessSimulation(comments, DESIGNS[run.row]?.params ?? {}, {
-      trace: null,
-      history,
-    });
-    for (const entry of run.trace) {
-      if (entry.type !== 'command') continue;
-      while (simulation.index < entry.event - 1) simulation.next();
-      expect(simulation.apply(entry.command, entry.at)).toBeNull();
-    }
-    while ((simulation.nextAt() ?? Infinity) <= run.nowUs) simulation.next();
-    const state = { view: simulation.view(), history, metrics: null };
-    const snapshot = createSnapshot(comments.scenario, comments.module, commentsSpec, state, false);
+    const snapshot = replayRun(comments, commentsSpec, run);
     const statuses = new Map(listFinalOutcomes(run).map(({ id, status }) => [id, status]));
     for (const { id, outcome } of snapshot.requests) {
       const status = statuses.get(`app/${id}`);
@@ -135,41 +110,40 @@ function createOracle(trace: readonly Entry[]) {
       'new-neighbour': isNeighbour && first.sent.to !== SHARDS.B,
       'quiet-page-failed': isQuiet && isFailedPage,
     };
-    const claims = Object.entries(facts).map(
-      ([source, holds]): Claim => [new RegExp(source), (...groups) => expect(holds(...groups)).toBeTruthy()],
-    );
+    const claims = Object.entries(facts).map(([source, holds]) => claim(source, holds));
     return { tags, claims, isRejected, isFailedPage };
   };
 }
 
 it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-  const seen = new Set<string>();
-  const known = new Set<string>();
-  for (const { trace, outcomes } of runs) {
-    const readRequest = createOracle(trace);
-    const counts = { rejectedCount: 0, unansweredCount: 0, failedPageCount: 0 };
-    for (const [outcome, text] of outcomes) {
-      const { id, startUs, endUs, status, moment } = outcome;
-      const { tags, claims, isRejected, isFailedPage } = readRequest(
-        Number(id.split('/')[1]),
-        endUs - startUs,
-      );
-      checkClaims(text, claims, seen);
-      const expected = Object.entries(tags).flatMap(([tag, isSet]) => (isSet ? tag : []));
-      counts.rejectedCount += Number(isRejected);
-      counts.unansweredCount += Number(tags.unknown);
-      counts.failedPageCount += Number(isFailedPage);
-      expect([status, outcome.listTags(), moment.facts]).toEqual([expected[0], expected, counts]);
-      for (const tag of expected) seen.add(tag);
-      for (const name of [...claims.map(([{ source }]) => source), ...Object.keys(tags)]) known.add(name);
-    }
-  }
-  expect([...known].filter((name) => !seen.has(name))).toEqual([]);
+  checkOutcomes(
+    runs,
+    ['right', 'error', 'unknown', 'neighbour', 'new-neighbour', 'quiet-page-failed'],
+    ({ trace }) => {
+      const readRequest = createOracle(trace);
+      const counts = { rejectedCount: 0, unansweredCount: 0, failedPageCount: 0 };
+      return ({ id, startUs, endUs, moment }) => {
+        const { tags, claims, isRejected, isFailedPage } = readRequest(
+          Number(id.split('/')[1]),
+          endUs - startUs,
+        );
+        counts.rejectedCount += Number(isRejected);
+        counts.unansweredCount += Number(tags.unknown);
+        counts.failedPageCount += Number(isFailedPage);
+        expect(moment.facts).toEqual(counts);
+        return { tags: Object.entries(tags).flatMap(([tag, isSet]) => (isSet ? tag : [])), claims };
+      };
+    },
+  );
 });
 
 it('says that the traffic crosses its limit exactly where sharding by video rejects comments', () => {
   for (const [load, hot] of [...cross([100], [20, 30]), ...cross([140], [0, 10])]) {
-    const { session, runs: recorded } = play(load, hot, 150, DESIGNS.slice(0, 1));
+    const { session, runs: recorded } = playScript(comments, DESIGNS.slice(0, 1), [
+      set('load', load),
+      set('hot', hot),
+      162,
+    ]);
     const hasErrors = recorded.flatMap(listFinalOutcomes).some(({ status }) => status === 'error');
     expect(hasErrors, `${load}, ${hot}`).toBe(
       comments.sliders.hot?.describeLimit?.(session.settings.values).isCrossed,

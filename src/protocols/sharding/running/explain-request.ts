@@ -1,7 +1,8 @@
 /** Says how a comment or a page view ended, from its own messages and the queue that it met. */
 
+import { describeLoss, type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
-import type { Entry, EntryOf, Micros } from '#/engine/sim';
+import type { EntryOf, Micros } from '#/engine/sim';
 import { formatCount, formatDuration } from '#/engine/text';
 import { isViral } from '../traffic';
 import { TIMEOUT_US } from './roles';
@@ -12,7 +13,7 @@ export interface TrackedRequest {
   readonly isPage: boolean;
   /** The shards that the app asked. */
   readonly shards: string[];
-  readonly entries: Entry[];
+  readonly messages: LoggedMessage[];
   answerCount: number;
   /** For a comment: when it reached its shard, and the videos of the comments that were queued there. */
   queue?: { readonly at: Micros; readonly videos: readonly number[] };
@@ -27,11 +28,11 @@ export const formatVideo = (video: number): string => (isViral(video) ? '★' : 
 
 const formatShard = (shard = '') => `Shard ${getLetter(shard)}`;
 
-function describeFailure({ failure }: TrackedRequest): string {
+function describeFailure({ failure, messages }: TrackedRequest): string {
   if (!failure) throw new Error('A request timed out without a failure.');
   if (failure.type === 'crashed') return `${formatShard(String(failure.node))} crashed with it in its queue.`;
   if (failure.reason === 'receiver down') return `${formatShard(failure.to)} was down.`;
-  const fate = failure.reason === 'cut' ? 'hit the cut link' : 'got lost';
+  const fate = describeLoss(messages.find(({ end }) => end === failure));
   return failure.to === 'app'
     ? `The answer from ${formatShard(failure.from)} ${fate}.`
     : `The request to ${formatShard(failure.to)} ${fate}.`;
@@ -57,7 +58,7 @@ function describeRequest(request: TrackedRequest, end: RequestEnd): string {
 }
 
 export function explainRequest(request: TrackedRequest, end: RequestEnd, at: Micros): Explanation {
-  const { entries, queue, failure, shards } = request;
+  const { messages, queue, failure, shards } = request;
   const marks: Explanation['marks'][number][] = [];
   if (queue) {
     const isFull = end === 'rejected';
@@ -67,5 +68,5 @@ export function explainRequest(request: TrackedRequest, end: RequestEnd, at: Mic
   if (failure?.type === 'crashed')
     marks.push({ node: String(failure.node), at: failure.at, label: 'crash', tone: 'fault' });
   if (end === 'timeout') marks.push({ node: 'app', at, label: 'timeout', tone: 'failed' });
-  return { text: describeRequest(request, end), entries, marks };
+  return { text: describeRequest(request, end), entries: listEntries(messages), marks };
 }
