@@ -1,5 +1,6 @@
 /** Says how a visitor got a price, from the read's own messages and the state of the cache that it met. */
 
+import { type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { Entry, EntryOf } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
@@ -7,19 +8,24 @@ import { second } from '#/engine/units';
 import { CACHE_TIMEOUT_US } from '../reader';
 import { formatPrice } from '../types';
 
-export interface Flight {
-  readonly sent: EntryOf<'sent'>;
-  end?: EntryOf<'delivered' | 'dropped'>;
-  /** The message whose arrival sent this one. */
-  readonly cause: Flight | undefined;
+/** What the judge notes when a message leaves. */
+export interface MessageContext {
+  /** For Admin's messages. */
+  change?: PriceChange | undefined;
+  /** For a hit or a miss. On a set, it would keep every earlier entry alive. */
+  met?: CacheContents;
+  /** For a row, which the database sends from a timer. */
+  query?: VisitMessage | undefined;
 }
+
+export type VisitMessage = LoggedMessage<MessageContext>;
 
 export interface PriceChange {
   readonly invoked: EntryOf<'invoked'>;
   readonly price: number;
-  readonly write: Flight;
+  readonly write: VisitMessage;
   /** The first that arrived, or else the latest that was dropped. */
-  deletion?: Flight;
+  deletion?: VisitMessage;
   /** The trace entry of its first dropped delete. */
   firstDrop?: Entry;
 }
@@ -27,7 +33,7 @@ export interface PriceChange {
 /** A set that reached the cache. */
 interface Fill {
   readonly price: number;
-  readonly set: Flight;
+  readonly set: VisitMessage;
   /** A newer price's change, whose delete had arrived before the set. */
   readonly overtaker: PriceChange | undefined;
 }
@@ -41,7 +47,7 @@ export interface Visit {
   /** The latest change that the database had saved when the visitor came, and the latest confirmed price. */
   readonly change: PriceChange | undefined;
   readonly confirmedPrice: number;
-  flights: Flight[];
+  messages: VisitMessage[];
   hasWaited: boolean;
   /** The highest price that the database has saved since the visitor came. */
   laterPrice?: number;
@@ -61,16 +67,13 @@ const EMPTY_REASONS = {
 };
 const EMPTY_LABELS = { start: 'empty', delete: 'deleted', expiry: 'expired', crash: 'empty' };
 
-const listEntries = (flights: readonly (Flight | undefined)[]): Entry[] =>
-  flights.flatMap((flight) => [flight?.sent ?? [], flight?.end ?? []].flat());
-
-const markEnd = (flight: Flight | undefined, label: string, tone: LaneMark['tone']): LaneMark[] =>
-  flight?.end ? [{ node: flight.sent.to, at: flight.end.at, label, tone }] : [];
+const markEnd = (message: VisitMessage | undefined, label: string, tone: LaneMark['tone']): LaneMark[] =>
+  message?.end ? [{ node: message.sent.to, at: message.end.at, label, tone }] : [];
 
 /** Returns the messages of a late set, and of the change that overtook it. */
 const listRace = ({ set, overtaker }: Fill) => [
-  set.cause?.cause,
-  set.cause,
+  set.trigger?.subject.query,
+  set.trigger,
   set,
   overtaker?.write,
   overtaker?.deletion,
@@ -95,12 +98,12 @@ export function explainVisit(
   isOld: boolean,
   connections: number,
 ): Explanation {
-  const { invoked, met, change, flights, hasWaited, laterPrice = 0 } = visit;
+  const { invoked, met, change, messages, hasWaited, laterPrice = 0 } = visit;
   const wait = formatDuration(at - invoked.at);
   const sentences = [
     hasWaited && 'Another read had the lease, so Web had to wait.',
-    (met || flights.at(-1)?.sent.kind !== 'wait') && describeCache(visit, isOld),
-    flights.at(-1)?.sent.kind === 'rejected' && `The database was full, with ${connections} queries.`,
+    (met || messages.at(-1)?.sent.kind !== 'wait') && describeCache(visit, isOld),
+    messages.at(-1)?.sent.kind === 'rejected' && `The database was full, with ${connections} queries.`,
     price === undefined
       ? 'The visitor got no price.'
       : `The visitor saw ${formatPrice(price)} after ${wait}.`,
@@ -109,9 +112,9 @@ export function explainVisit(
   const text = sentences.filter(Boolean).join(' ');
   const fill = met && 'fill' in met && (isOld || met.type === 'refusal') ? met.fill : undefined;
   const isLongAfter = isOld && fill?.overtaker && invoked.at - fill.set.sent.at > MAX_DRAWN_US;
-  const own = isLongAfter ? [] : [...flights.slice(0, 2), ...flights.slice(2).slice(-4)];
+  const own = isLongAfter ? [] : [...messages.slice(0, 2), ...messages.slice(2).slice(-4)];
   const marks: LaneMark[] = [];
-  const causes: (Flight | undefined)[] = [];
+  const causes: (VisitMessage | undefined)[] = [];
   if (fill && (fill.overtaker || met?.type === 'refusal')) {
     causes.push(...listRace(fill));
     marks.push(...(isOld ? markEnd(fill.set, 'stale', 'harm') : markEnd(fill.set, 'refused', 'ok')));
@@ -120,14 +123,14 @@ export function explainVisit(
     if (change.deletion?.end?.type === 'dropped') causes.push(change.deletion);
     if (invoked.at - change.write.sent.at < MAX_DRAWN_US) causes.push(change.write);
   } else if (met && !('fill' in met)) {
-    const get = flights.findLast(({ sent }) => sent.kind === 'get');
+    const get = messages.findLast(({ sent }) => sent.kind === 'get');
     marks.push(...markEnd(get, EMPTY_LABELS[met.type], 'plain'));
   }
   return {
     text,
     marks,
     entries: listEntries([...causes, ...own]),
-    omitsRepeats: own.length < flights.length,
+    omitsRepeats: own.length < messages.length,
   };
 }
 

@@ -1,7 +1,7 @@
 /** Follows each visitor's read. It is wrong if it began after a change was confirmed, and got an older price. */
 
 import { asMessage } from '#/engine/contracts/selectors';
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf } from '#/engine/sim';
 import { type CacheMessages, type CacheParams, INITIAL_PRICE } from '../types';
@@ -9,9 +9,10 @@ import {
   type CacheContents,
   explainChange,
   explainVisit,
-  type Flight,
+  type MessageContext,
   type PriceChange,
   type Visit,
+  type VisitMessage,
 } from './explain-visit';
 
 /**
@@ -38,9 +39,9 @@ function getStatus({ change, confirmedPrice }: Visit, price: number | undefined)
   return change && price < change.price ? 'unsynced' : 'right';
 }
 
-function listTags({ invoked, met, change, flights }: Visit, status: Status): VisitTag[] {
+function listTags({ invoked, met, change, messages }: Visit, status: Status): VisitTag[] {
   const tags: VisitTag[] = [status];
-  if (met?.type === 'expiry' && flights.at(-1)?.sent.kind === 'rejected') tags.push('expiry-stampede');
+  if (met?.type === 'expiry' && messages.at(-1)?.sent.kind === 'rejected') tags.push('expiry-stampede');
   if (met?.type === 'refusal' && met.fill.overtaker && status === 'right') tags.push('refilled');
   const isUndeleted =
     met?.type === 'entry' && !met.fill.overtaker && change?.deletion?.end?.type === 'dropped';
@@ -54,8 +55,7 @@ export function createVisitsJudge(
   report: (outcome: Outcome<VisitTag>) => void,
 ): RunningJudge<VisitFacts> {
   const visits = new Map<string, Visit>();
-  const flights = new Map<string, { flight: Flight; change: PriceChange | undefined; met: CacheContents }>();
-  let delivered: Flight | undefined;
+  const ledger = new Ledger<MessageContext>(() => ({}), ['set']);
   let invokedChange: EntryOf<'invoked'> | undefined;
   /** The latest change that Admin has sent, that the database has saved, and whose delete has arrived. */
   const changes: { sent?: PriceChange; saved?: PriceChange; deleted?: PriceChange } = {};
@@ -66,45 +66,45 @@ export function createVisitsJudge(
   let failedCount = 0;
   let latest: VisitFacts['latest'] = null;
 
-  const findVisit = ({ sent }: Flight) => visits.get((sent.body as { id?: string }).id ?? '');
+  const findVisit = ({ sent }: VisitMessage) => visits.get((sent.body as { id?: string }).id ?? '');
 
-  function onSent(sent: EntryOf<'sent'>): void {
+  function onSent(message: VisitMessage): void {
+    const { sent, subject } = message;
     const { kind, body } = asMessage<CacheMessages>(sent);
-    // The database sends its row from a timer.
-    const query = kind === 'row' ? visits.get(body.id)?.flights.at(-1) : undefined;
-    const flight: Flight = { sent, cause: kind === 'set' ? delivered : query };
     if (kind === 'write' && invokedChange)
-      changes.sent = { invoked: invokedChange, price: body.price, write: flight };
-    flights.set(getMessageKey(sent), {
-      flight,
-      change: sent.from === 'admin' ? changes.sent : undefined,
-      met: contents,
-    });
-    const visit = findVisit(flight);
-    visit?.flights.push(flight);
+      changes.sent = { invoked: invokedChange, price: body.price, write: message };
+    if (sent.from === 'admin') subject.change = changes.sent;
+    else if (kind === 'hit' || kind === 'miss') subject.met = contents;
+    else if (kind === 'row') subject.query = visits.get(body.id)?.messages.at(-1);
+    const visit = findVisit(message);
+    visit?.messages.push(message);
     if (visit && kind === 'get') visit.met = undefined;
   }
 
-  function onDeleteEnded(change: PriceChange, flight: Flight, end: Entry): void {
+  function onDeleteEnded(change: PriceChange, message: VisitMessage, end: Entry): void {
     if (change.deletion?.end?.type === 'delivered') return;
-    change.deletion = flight;
+    change.deletion = message;
     if (end.type === 'dropped') change.firstDrop ??= end;
     const { op: id, node, at: startUs } = change.invoked;
     const status = end.type === 'delivered' ? 'right' : 'unsynced';
     const explanation = explainChange(change);
-    report({ id, node, startUs, endUs: end.at, status, listTags: () => [], explain: () => explanation });
+    report({
+      id,
+      node,
+      startUs,
+      endUs: end.at,
+      status,
+      listTags: () => [status],
+      explain: () => explanation,
+    });
   }
 
-  function onEnded(end: EntryOf<'delivered' | 'dropped'>): void {
-    const { flight, change, met } = flights.get(getMessageKey(end)) ?? {};
-    if (!flight) return;
-    flights.delete(getMessageKey(end));
-    flight.end = end;
-    if (end.kind === 'delete' && change) onDeleteEnded(change, flight, end);
+  function onEnded(message: VisitMessage, end: EntryOf<'delivered' | 'dropped'>): void {
+    const { change, met } = message.subject;
+    if (end.kind === 'delete' && change) onDeleteEnded(change, message, end);
     if (end.type === 'dropped') return;
-    delivered = flight;
     const { kind, body } = asMessage<CacheMessages>(end);
-    const visit = findVisit(flight);
+    const visit = findVisit(message);
     if (visit && (kind === 'hit' || kind === 'miss')) visit.met = met;
     else if (visit && kind === 'wait') visit.hasWaited = true;
     else if (change && kind === 'write') {
@@ -116,7 +116,7 @@ export function createVisitsJudge(
     } else if (kind === 'set') {
       const overtaker = (changes.deleted?.price ?? 0) > body.price ? changes.deleted : undefined;
       contentsBeforeSet = contents;
-      contents = { type: 'entry', fill: { price: body.price, set: flight, overtaker } };
+      contents = { type: 'entry', fill: { price: body.price, set: message, overtaker } };
     }
   }
 
@@ -142,12 +142,13 @@ export function createVisitsJudge(
 
   return {
     onEntry(entry) {
+      const message = ledger.read(entry);
       if (entry.type === 'invoked') {
         const visit = {
           invoked: entry,
           change: changes.saved,
           confirmedPrice,
-          flights: [],
+          messages: [],
           hasWaited: false,
         };
         if (entry.f === 'change') invokedChange = entry;
@@ -156,8 +157,8 @@ export function createVisitsJudge(
         const visit = visits.get(entry.op);
         if (visit) onVisitEnded(visit, entry);
         else confirmedPrice = changes.sent?.price ?? confirmedPrice;
-      } else if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
+      } else if (message?.end) onEnded(message, message.end);
+      else if (message) onSent(message);
       else if (entry.type === 'note' && entry.node === 'cache') onRefused();
       else if (entry.type === 'timer fired' && entry.name === 'expiry') contents = { type: 'expiry' };
       else if (entry.type === 'crashed') contents = { type: 'crash' };

@@ -1,8 +1,8 @@
 import { range } from 'd3-array';
 import { expect, it } from 'vitest';
-import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
-import type { Change, Design } from '#/engine/running/session';
-import { type Claim, checkClaims } from '#/engine/running/trace-oracle.fixture';
+import { checkOutcomes, claim, cut, playRuns, playScript, set } from '#/engine/running/conformance.fixture';
+import { listFinalOutcomes } from '#/engine/running/random-play.fixture';
+import type { Design } from '#/engine/running/session';
 import type { Entry, EntryOf, RunHistory } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { findStaleReads } from '../spec';
@@ -15,19 +15,10 @@ const DESIGNS: readonly Design[] = [
   { params: { ttlUs: 2e6, design: 'leases' } },
 ];
 
-function play(...steps: Change[]) {
-  const recording = recordSession(visits, DESIGNS);
-  recording.waitGaps(3);
-  for (const step of steps) recording.session.apply(step);
-  recording.waitGaps(16);
-  return recording;
-}
-
-const runs = [
-  ...range(48).map((seed) => playRandomly(visits, DESIGNS, seed)),
-  play({ type: 'set', slider: 'query', value: 1100 }),
-  play({ type: 'cut', link: 'admin-cache' }, { type: 'act', action: 'change' }),
-].flatMap((recording) => recording.runs);
+const runs = playRuns(visits, DESIGNS, 48, [
+  [3, set('query', 1100), 16],
+  [3, cut('admin-cache'), { type: 'act', action: 'change' }, 16],
+]);
 
 const getBody = (entry: Entry | undefined) =>
   (entry && 'body' in entry ? entry.body : {}) as { id?: string; price?: number };
@@ -50,7 +41,7 @@ it('finds exactly the stale reads that the spec finds in the whole history', () 
     const stale = findStaleReads({ requests, effects } as unknown as RunHistory).map(({ id }) => id);
     const wrong = listFinalOutcomes(run).filter(({ status }) => status === 'wrong');
     expect(new Set(wrong.map(({ id }) => id))).toEqual(new Set(stale));
-    if (runs.indexOf(run) % DESIGNS.length === 2) expect(stale).toEqual([]);
+    if (run.row === 2) expect(stale).toEqual([]);
     count += stale.length;
   }
   expect(count).toBeGreaterThan(0);
@@ -134,46 +125,44 @@ function readRequest(trace: readonly Entry[], id: string) {
     'The visitor saw \\$(\\d+) after ([\\d.]+ m?s)': (text, wait) =>
       price === Number(text) && wait === formatDuration(Number(end?.at) - start.at),
   };
-  const claims = Object.entries(facts).map(
-    ([source, holds]): Claim => [new RegExp(source), (...groups) => expect(holds(...groups)).toBeTruthy()],
-  );
-  return { price, isOld, isOutdated, tags, claims };
+  const claims = Object.entries(facts).map(([source, holds]) => claim(source, holds));
+  const isDeleted = listOwn('delivered', 'delete').length > 0;
+  const isStale =
+    isOld &&
+    list('delivered', 'deleted', start.id).some(
+      (reply) => getPrice(reply) > price && findEnd(trace, String(getBody(reply).id)),
+    );
+  return { price, isOld, isStale, isDeleted, isOutdated, tags, claims };
 }
 
 it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-  const seen = new Set<string>();
-  const known = new Set<string>();
-  for (const { trace, outcomes } of runs) {
+  checkOutcomes(runs, ['expiry-stampede', 'refilled', 'undeleted'], ({ trace, outcomes }) => {
     let oldCount = 0;
     let failedCount = 0;
-    for (const [outcome, text] of outcomes) {
+    return (outcome) => {
       const { id, node, status, moment } = outcome;
-      const { price, isOld, isOutdated, tags, claims } = readRequest(trace.slice(0, moment.view.entries), id);
-      checkClaims(text, claims, seen);
-      for (const name of [...claims.map(([{ source }]) => source), ...Object.keys(tags)]) known.add(name);
-      if (node !== 'web') continue;
+      const { price, isOld, isStale, isDeleted, isOutdated, tags, claims } = readRequest(
+        trace.slice(0, moment.view.entries),
+        id,
+      );
+      if (node !== 'web') return { tags: [isDeleted ? 'right' : 'unsynced'], claims };
       oldCount += Number(isOld);
       if (!price) failedCount++;
-      expect(text.includes('The price rose')).toBe(isOutdated);
-      expect([status === 'error', ['unsynced', 'wrong'].includes(status)]).toEqual([!price, isOld]);
-      expect(outcome.listTags().slice(1)).toEqual(
-        Object.entries(tags).flatMap(([tag, isSet]) => (isSet ? tag : [])),
-      );
-      expect(moment.facts as VisitFacts).toMatchObject({
-        oldCount,
-        failedCount,
-        latest: { price, status },
-      });
-      for (const tag of outcome.listTags()) seen.add(tag);
-    }
-  }
-  expect([...known].filter((name) => !seen.has(name))).toEqual([]);
+      expect(outcomes.get(outcome)?.includes('The price rose')).toBe(isOutdated);
+      expect(moment.facts as VisitFacts).toMatchObject({ oldCount, failedCount, latest: { price, status } });
+      const statuses = { error: !price, wrong: isStale, unsynced: isOld && !isStale, right: price && !isOld };
+      return {
+        tags: Object.entries({ ...statuses, ...tags }).flatMap(([tag, isSet]) => (isSet ? tag : [])),
+        claims,
+      };
+    };
+  });
 });
 
 it('says that the query time crosses its limit exactly where an expiry causes errors', () => {
   const { min = 0, max = 0, step, describeLimit } = visits.sliders.query ?? {};
   for (const value of range(min, max + 1, step)) {
-    const { session, runs: recorded } = play({ type: 'set', slider: 'query', value });
+    const { session, runs: recorded } = playScript(visits, DESIGNS, [3, set('query', value), 16]);
     const haveErrors = recorded.map((run) => listFinalOutcomes(run).some(({ status }) => status === 'error'));
     expect(haveErrors).toEqual([false, describeLimit?.(session.settings.values).isCrossed, false]);
   }
