@@ -1,64 +1,118 @@
 import { definePlayground } from '#/course/author';
 import { teamChat } from '#/protocols/ordered-broadcast/running/chats';
+import curves from './curves.json' with { type: 'json' };
+
+const early = {
+  type: 'count',
+  status: 'wrong',
+  label: 'messages too early',
+  singular: 'message too early',
+} as const;
+const held = { type: 'gauge', gauge: 'held', label: 'held back now' } as const;
+const unanswered = {
+  type: 'count',
+  status: 'unknown',
+  label: 'unconfirmed sends',
+  singular: 'unconfirmed send',
+} as const;
+const cut = [{ type: 'cut', link: 'Ann-Cem' }] as const;
 
 export default definePlayground({
   system: teamChat,
+  intro: 'In a group chat, Cem and Ann keep asking about database tables, and Bob answers Ann.',
   rows: [
     {
       id: 'arrival',
       label: 'On arrival',
-      rule: 'A phone shows a message as soon as it has it.',
+      rule: 'A phone shows a message as soon as it has it. Phones forward nothing.',
       params: { order: 'arrival' },
     },
     {
       id: 'causal',
-      label: 'Causal',
-      rule: 'A phone holds a message back until it has all that the writer had seen.',
+      label: 'Causal order',
+      rule: 'A phone shows a message after all that its writer had seen. Phones forward nothing.',
       params: { order: 'causal' },
     },
     {
       id: 'sequencer',
       label: 'Sequencer',
-      rule: 'Bob’s phone orders and forwards all messages. The Ann–Cem link is unused.',
+      rule: 'Bob’s phone orders and forwards all messages, so the Ann–Cem link is unused.',
       params: { order: 'first is sequencer' },
     },
   ],
   sliders: ['ann-cem', 'loss'],
   meters: [
-    { type: 'count', status: 'wrong', label: 'too early' },
-    { type: 'gauge', gauge: 'held', label: 'held back now' },
-    { type: 'wait', label: 'wait for Ann', clients: 'Ann' },
+    early,
+    { type: 'gauge', gauge: 'holds', label: 'times held back', singular: 'time held back' },
+    { type: 'wait', label: 'until Ann sees her own', clients: 'Ann' },
   ],
+  curves,
   steps: [
     {
-      id: 'pile-up',
-      text: 'Make a phone in “Causal” hold back two messages.',
-      hint: 'Cut the link between Ann and Cem. Bob still hears from both, and keeps writing.',
-      conclusion: 'A message waits until the phone has all that its writer had seen.',
-      needs: [{ row: 'causal', tag: 'piled up' }],
-      solution: [{ type: 'cut', link: 'Ann-Cem' }],
+      id: 'overtaken-from-where',
+      guess: {
+        facts:
+          'Bob answers 1.4 s after Ann asks. Each message takes 0.5 s, but you can slow down the link between Ann and Cem.',
+        question: 'From which delay on does “On arrival” show Cem the answer first?',
+        options: ['1 s', '1.5 s', '2 s', '3 s'],
+        answer: 2,
+      },
+      rows: ['arrival', 'causal'],
+      meters: [{ ...early, clients: 'Bob', label: 'answers too early', singular: 'answer too early' }],
+      controls: [{ type: 'slider', slider: 'ann-cem' }],
+      curve: { slider: 'ann-cem', unit: 'per 100 answers, in the long run' },
+      text: 'Slow the link down, until Bob’s answer overtakes Ann’s question.',
+      hint: 'Bob’s answer reaches Cem 1.9 s after Ann asked. Make her question slower than that, and wait for it.',
+      range: { slider: 'ann-cem', min: 2000 },
+      needs: [
+        { row: 'arrival', tag: 'early' },
+        { row: 'causal', tag: 'held', isSameRequest: true },
+      ],
+      solution: [{ type: 'set', slider: 'ann-cem', value: 2000 }],
+      conclusion:
+        'Up to 1.5 s, you would never notice the bug. From 2 s on, every answer overtakes its question. “Causal order” shows none too early, because Cem’s phone holds the answer back.',
     },
     {
-      id: 'two-orders',
-      text: 'Make two phones in “Causal” show messages in different orders.',
-      hint: 'Set “Ann–Cem delay” to 1.5 s, so that Ann writes before she sees Cem’s message.',
-      conclusion: 'Neither message caused the other, so both orders are fine.',
-      needs: [
-        { row: 'causal', tag: 'swapped' },
-        { row: 'causal', tag: 'right', isSameRequest: true },
-      ],
-      solution: [{ type: 'set', slider: 'ann-cem', value: 1500 }],
+      id: 'pile-up',
+      guess: {
+        facts:
+          'Now the link between Ann and Cem is cut. Bob still gets all their messages, and all of his messages reach them both.',
+        question: 'In “Causal order”, whose phone stops showing Bob’s answers?',
+        options: ['Nobody’s', 'Only Cem’s', 'Ann’s and Cem’s'],
+        answer: 2,
+      },
+      rows: ['arrival', 'causal'],
+      meters: [early, held],
+      controls: [{ type: 'fault', label: 'Cut Ann–Cem', repairLabel: 'Heal the link', changes: cut }],
+      text: 'Cut the link, and watch Bob’s answers arrive.',
+      hint: 'Leave the link cut, until Bob has answered twice.',
+      needs: [{ row: 'causal', tag: 'piled up' }],
+      solution: cut,
+      conclusion:
+        'Ann and Cem each miss messages that Bob has seen. The price of causal order is that all his later answers wait for those. Phones that forwarded messages would get around this cut.',
     },
     {
       id: 'both-others-fail',
-      text: 'Make “Causal” hold a message back, and “Sequencer” give no answer.',
-      hint: 'Cut the link between Ann and Bob. Bob is the sequencer, but Cem still sees Ann’s messages.',
-      conclusion: 'In “Causal”, only readers wait. In “Sequencer”, writers wait too.',
+      rows: ['causal', 'sequencer'],
+      meters: [unanswered, held],
+      controls: [{ type: 'links' }],
+      text: 'A sequencer keeps causes first too. Keep a writer from seeing their own message in “Sequencer”, but not in “Causal order”.',
+      hint: 'Cut the link between Ann and Bob, and wait for her next message. Bob’s phone is the sequencer.',
       needs: [
-        { row: 'causal', tag: 'held' },
         { row: 'sequencer', tag: 'unknown' },
+        { row: 'causal', tag: 'unsynced', isSameRequest: true },
+      ],
+      misses: [
+        {
+          row: 'sequencer',
+          node: 'Ann-user',
+          tag: 'right',
+          text: 'In “Sequencer”, Ann’s messages still reach everybody, because Bob’s phone forwards them. Cut a link that it needs.',
+        },
       ],
       solution: [{ type: 'cut', link: 'Ann-Bob' }],
+      conclusion:
+        'In “Sequencer”, that writer waits, because each message needs its number from Bob. In “Causal order”, only readers wait: all causes of your own message are already on your screen.',
     },
   ],
 });

@@ -1,10 +1,28 @@
 import { definePlayground } from '#/course/author';
 import { dinnerChat } from '#/protocols/ordered-broadcast/running/chats';
+import curves from './curves.json' with { type: 'json' };
 
-const anomalies = { type: 'gauge', gauge: 'anomalies', label: 'anomalies' } as const;
+const stale = {
+  type: 'count',
+  status: 'wrong',
+  clients: 'Cem',
+  label: 'stale reads',
+  singular: 'stale read',
+} as const;
+const unanswered = {
+  type: 'count',
+  status: 'unknown',
+  label: 'requests unanswered',
+  singular: 'request unanswered',
+} as const;
+const partition = [
+  { type: 'cut', link: 'Bob-Cem' },
+  { type: 'cut', link: 'Ann-Cem' },
+] as const;
 
 export default definePlayground({
   system: dinnerChat,
+  intro: 'Ann suggests pizza, Bob replies, and Cem only reads, each through their own server.',
   rows: [
     {
       id: 'eventual',
@@ -32,12 +50,72 @@ export default definePlayground({
     },
   ],
   sliders: ['bob-cem', 'loss'],
-  meters: [anomalies, { type: 'wait', label: 'wait' }, { type: 'answered', label: 'answered' }],
+  meters: [
+    { type: 'gauge', gauge: 'anomalies', label: 'kinds of anomaly', singular: 'kind of anomaly' },
+    unanswered,
+    { type: 'wait', label: 'average wait' },
+  ],
+  curves,
   steps: [
+    {
+      id: 'just-as-stale',
+      guess: {
+        facts:
+          'Cem reads 80 ms and 280 ms after each of Ann’s messages. You will make them slow on their way to him, so that Bob’s reply arrives first.',
+        question: 'How many stale reads does “Causal” have, compared with “Eventual”?',
+        options: ['None', 'Fewer', 'Just as many', 'More'],
+        answer: 2,
+      },
+      rows: ['eventual', 'causal'],
+      // While only this link is slow, a reply that comes first is the only anomaly of Bob's messages.
+      meters: [
+        { type: 'count', status: 'wrong', clients: 'Bob', label: 'replies first', singular: 'reply first' },
+        stale,
+      ],
+      controls: [{ type: 'slider', slider: 'ann-cem' }],
+      curve: { slider: 'ann-cem', unit: 'per 100 replies or reads, in the long run' },
+      text: 'Slow the link down, until Bob’s reply overtakes Ann’s message.',
+      hint: 'Bob’s reply reaches Cem 190 ms after Ann wrote. Make her message slower than that.',
+      range: { slider: 'ann-cem', min: 210 },
+      needs: [
+        { row: 'eventual', tag: 'early' },
+        { row: 'causal', tag: 'stale' },
+      ],
+      solution: [{ type: 'set', slider: 'ann-cem', value: 210 }],
+      conclusion:
+        '“Causal” never shows a reply first, because it holds the reply back. Here it has just as many stale reads as “Eventual”. A model forbids some anomalies, and promises nothing about the others.',
+    },
+    {
+      id: 'stale-or-silent',
+      guess: {
+        facts:
+          'Now take the two strongest models. A partition cuts Cem’s server off from both others. Ann and Bob keep writing, and Cem only reads.',
+        question: 'In which chat does Cem still get answers?',
+        options: ['In neither', 'In “Sequential”', 'In both'],
+        answer: 1,
+      },
+      rows: ['sequential', 'linearizable'],
+      meters: [
+        stale,
+        { ...unanswered, clients: 'Cem', label: 'reads unanswered', singular: 'read unanswered' },
+      ],
+      controls: [
+        { type: 'fault', label: 'Cut Cem off', repairLabel: 'Heal the partition', changes: partition },
+      ],
+      text: 'Cut Cem off, and watch his reads.',
+      hint: 'Leave Cem cut off, until one of his reads has waited for 700 ms.',
+      needs: [
+        { row: 'linearizable', node: 'Cem-user', tag: 'unknown' },
+        { row: 'sequential', tag: 'stale' },
+      ],
+      solution: partition,
+      conclusion:
+        '“Sequential” answers from Cem’s own copy, however old it gets. Only a write of his would wait. “Linearizable” has no stale read. Its price is that Cem gets no answer while he is cut off.',
+    },
     {
       id: 'stronger-but-later',
       rows: ['eventual', 'sequential', 'linearizable'],
-      meters: [anomalies],
+      meters: [stale],
       controls: [{ type: 'slider', slider: 'bob-cem' }],
       text: 'Make Cem miss a saved message in “Sequential”, but not in “Eventual”.',
       hint: 'Set “Bob–Cem delay” to 120 ms. In “Sequential”, Ann’s messages reach Cem through Bob’s server.',
@@ -47,25 +125,6 @@ export default definePlayground({
         { row: 'eventual', tag: 'right', isSameRequest: true },
       ],
       solution: [{ type: 'set', slider: 'bob-cem', value: 120 }],
-    },
-    {
-      id: 'missing-but-not-stale',
-      text: 'Make Cem miss a message in “Linearizable”, but not in “Eventual”.',
-      hint: 'Cut the link between Ann and Bob. That keeps Ann’s message away from the only copy.',
-      conclusion: 'That is no stale read: the writer hadn’t yet been told that the message was saved.',
-      needs: [
-        { row: 'linearizable', tag: 'unsaved' },
-        { row: 'eventual', tag: 'right', isSameRequest: true },
-      ],
-      solution: [{ type: 'cut', link: 'Ann-Bob' }],
-    },
-    {
-      id: 'collect-all-three',
-      text: 'Make the “Eventual” chat show all three anomalies.',
-      hint: 'Set “Messages lost” to 40 %, and compare the designs’ counts of anomalies.',
-      conclusion: 'Each stronger model forbids one more anomaly. The strongest two make users wait.',
-      needs: [{ row: 'eventual', tag: 'all three' }],
-      solution: [{ type: 'set', slider: 'loss', value: 40 }],
     },
   ],
 });

@@ -22,17 +22,8 @@ import { type Anomaly, getUserId, type Story } from './story';
 /**
  * `held`: a server held it back. `piled up`: together with another post. `held at home`: its writer's server did,
  * although none of its own messages was lost. `overtaken`: the coordinator put three later posts before it.
- * `unsaved`: a read lacks a post whose writer is still waiting. `all three`: its design has shown every anomaly.
  */
-export type ChatTag =
-  | Status
-  | Anomaly
-  | 'held'
-  | 'piled up'
-  | 'held at home'
-  | 'overtaken'
-  | 'unsaved'
-  | 'all three';
+export type ChatTag = Status | Anomaly | 'held' | 'piled up' | 'held at home' | 'overtaken';
 
 export interface ChatFacts {
   readonly anomalies: readonly Anomaly[];
@@ -41,6 +32,8 @@ export interface ChatFacts {
   /** What the latest read missed, if it was stale. */
   readonly missed: { readonly node: string; readonly text: string } | null;
   readonly heldCounts: Readonly<Record<string, number>>;
+  /** How often a server has begun to hold a post back. */
+  readonly holdCount: number;
 }
 
 /** Something harmless that happened to a post. An outcome has its tags only if it tells of it. */
@@ -81,7 +74,7 @@ export class ChatJudge implements RunningJudge<ChatFacts> {
   private readonly finished: { readonly tracked: TrackedPost; readonly remark: Remark }[] = [];
   private readonly servers: readonly string[];
   private readonly explainer: ReturnType<typeof createExplainer>;
-  private facts: ChatFacts = { anomalies: [], misplaced: [], missed: null, heldCounts: {} };
+  private facts: ChatFacts = { anomalies: [], misplaced: [], missed: null, heldCounts: {}, holdCount: 0 };
   private nowUs: Micros = 0;
 
   constructor(
@@ -200,7 +193,15 @@ export class ChatJudge implements RunningJudge<ChatFacts> {
 
   /** Finds the posts that a server has begun to hold back. */
   private onHandled(node: string, { held }: Replica): void {
-    this.facts = { ...this.facts, heldCounts: { ...this.facts.heldCounts, [node]: held.length } };
+    const { trigger } = this.ledger;
+    const newCount = held.filter(
+      ({ call }) => trigger && this.posts.get(call)?.arrivals[node] === trigger,
+    ).length;
+    this.facts = {
+      ...this.facts,
+      heldCounts: { ...this.facts.heldCounts, [node]: held.length },
+      holdCount: this.facts.holdCount + newCount,
+    };
     for (const { call, author } of held) {
       const tracked = this.posts.get(call) as TrackedPost;
       // Of two servers that hold a post, the first is described, unless only the second has a pile.
@@ -246,13 +247,12 @@ export class ChatJudge implements RunningJudge<ChatFacts> {
     const missing = missed ?? read.written.findLast(isMissing);
     const account = this.explainer.explainRead(read, this.nowUs, missing, missed !== undefined);
     this.facts = { ...this.facts, missed: missed ? { node: read.server, text: missed.post.text } : null };
-    const rightTags: [Status, ...ChatTag[]] = missing ? ['right', 'unsaved'] : ['right'];
     this.emit(
       call,
       read.server,
       read.startUs,
       this.nowUs,
-      missed ? this.addAnomaly('stale') : rightTags,
+      missed ? this.addAnomaly('stale') : ['right'],
       account,
     );
   }
@@ -305,7 +305,7 @@ export class ChatJudge implements RunningJudge<ChatFacts> {
   private addAnomaly(anomaly: Anomaly): [Status, ...ChatTag[]] {
     const anomalies = [...new Set([...this.facts.anomalies, anomaly])];
     this.facts = { ...this.facts, anomalies };
-    return anomalies.length === 3 ? ['wrong', anomaly, 'all three'] : ['wrong', anomaly];
+    return ['wrong', anomaly];
   }
 
   private blame(

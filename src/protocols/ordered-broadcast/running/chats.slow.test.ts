@@ -112,7 +112,16 @@ function readTrace(trace: readonly Entry[], order: string, hub: string) {
         return arrival?.kind === 'post' && arrival.id < id;
       }),
     ).length;
+  const holdIds = servers.flatMap((node) =>
+    posts.flatMap(({ text }) => {
+      const arrival = getArrival(text, node);
+      return arrival?.kind === 'post' && shown.get(`${node} ${text}`)?.event !== arrival.event
+        ? arrival.id
+        : [];
+    }),
+  );
   return {
+    holdIds,
     messages,
     posts,
     reads,
@@ -264,11 +273,11 @@ describe('the judge of a running chat', () => {
         const endId = getEndId(test, outcome);
         const read = (id: string) => test.system.gauges[id]?.read(outcome.moment.facts as never, 0).value;
         const kinds = new Set(test.anomalies.filter(({ id }) => id < endId).map(({ kind }) => kind));
-        expect([read('anomalies'), read('held')], test.name).toEqual([
+        expect([read('anomalies'), read('held'), read('holds')], test.name).toEqual([
           kinds.size,
           test.oracle.countHeld(endId),
+          test.oracle.holdIds.filter((id) => id < endId).length,
         ]);
-        if (outcome.listTags().includes('all three')) expect(kinds.size).toBe(3);
       }
   });
 
@@ -485,14 +494,16 @@ function listClaims(test: Case, outcome: KeptOutcome): Claim[] {
       expect([home, time !== undefined]).toEqual(['Cem', order === 'one copy']);
       expectTime(time ?? '0 ms', Number(read?.answer?.at) - startUs);
     }),
-    claim('It had every saved message', () => expect([read?.missed, tags]).toEqual([[], ['right']])),
+    claim('It had every saved message', () =>
+      expect([read?.missed, read?.lacking, tags]).toEqual([[], [], ['right']]),
+    ),
     claim(`(\\w+)’s ${TEXT} was already saved, but ${FATE}`, (who, text, fate) => {
       expect([who, tags.includes('stale')]).toEqual([getPost(text).author, true]);
       expect(read?.missed).toContain(getPost(text));
       expectAbsent(text, home, fate);
     }),
     claim(`It lacked ${TEXT}, but when he began, (\\w+) hadn’t been told that it was saved`, (text, who) => {
-      expect([who, read?.missed, tags]).toEqual([getPost(text).author, [], ['right', 'unsaved']]);
+      expect([who, read?.missed, tags]).toEqual([getPost(text).author, [], ['right']]);
       expect(read?.lacking).toContain(getPost(text));
     }),
     claim(`^${SERVER} was down, so (\\w+) could do nothing`, (node, who) =>

@@ -91,8 +91,16 @@ function createChat(story: Story): RunningSystem<ChatFacts, ChatTag> {
       anomalies: {
         read: ({ anomalies: { length } }) => ({
           value: length,
-          text: `${length} of ${story.harms.length}`,
+          text: String(length),
           tone: length > 0 ? 'failed' : 'plain',
+        }),
+      },
+      holds: {
+        isTotal: true,
+        read: ({ holdCount: value }) => ({
+          value,
+          text: String(value),
+          tone: value > 0 ? 'waiting' : 'plain',
         }),
       },
       held: {
@@ -110,7 +118,12 @@ function createChat(story: Story): RunningSystem<ChatFacts, ChatTag> {
 }
 
 const FRIENDS = { Ann: 'Ann', Bob: 'Bob', Cem: 'Cem' };
-const STATUS_NAMES = { right: 'fine', unsynced: 'late', unknown: 'no answer', error: 'failed' };
+const STATUS_NAMES = {
+  right: 'no anomaly',
+  unsynced: 'not yet on every screen',
+  unknown: 'no answer',
+  error: 'server down or full',
+};
 
 /** In each round, Ann buzzes in Oslo, and then Ben in Lisbon. */
 export const quizShow = createChat({
@@ -118,7 +131,7 @@ export const quizShow = createChat({
   coordinator: 'Lisbon',
   nameServer: (id) => id,
   harms: ['swapped'],
-  statusNames: { ...STATUS_NAMES, wrong: 'swapped' },
+  statusNames: { ...STATUS_NAMES, right: 'same order', wrong: 'order swapped' },
   gapUs: 200 * ms,
   playbackUsPerSecond: 100 * ms,
   delayMs: 40,
@@ -143,7 +156,12 @@ export const teamChat = createChat({
   coordinator: 'Bob',
   nameServer: (id) => `${id}’s phone`,
   harms: ['early'],
-  statusNames: { ...STATUS_NAMES, wrong: 'too early' },
+  statusNames: {
+    ...STATUS_NAMES,
+    right: 'after its causes', unknown: 'unconfirmed',
+    error: 'phone down or full',
+    wrong: 'shown before a cause',
+  },
   hidesTexts: true,
   gapUs: 1400 * ms,
   playbackUsPerSecond: 625 * ms,
