@@ -3,18 +3,14 @@
 import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
-import { placeKey } from '../placement';
 import { isViral, VIRAL_VIDEO } from '../traffic';
-import type { Comment, ShardingParams } from '../types';
+import type { Comment } from '../types';
 import { explainRequest, type RequestEnd, type TrackedRequest } from './explain-request';
+import { placeOnRing } from './ring';
 import { getRequestId } from './roles';
 
-/**
- * `neighbour`: a quiet video's comment, rejected by a queue that held comments on ★.
- * `new-neighbour`: the same, on a shard that ★ wouldn't use with a single key.
- * `quiet-page-failed`: a quiet video's page, which missed an answer.
- */
-export type CommentTag = Status | 'neighbour' | 'new-neighbour' | 'quiet-page-failed';
+/** `new-neighbour`: a quiet video's comment, rejected by a queue with comments on ★ that only a split has put there. */
+export type CommentTag = Status | 'new-neighbour';
 
 export interface CommentFacts {
   /** Comments whose rejection reached the app. */
@@ -30,10 +26,9 @@ function getStatus({ isPage }: TrackedRequest, end: RequestEnd): Status {
 }
 
 export function createCommentsJudge(
-  params: ShardingParams,
   report: (outcome: Outcome<CommentTag>) => void,
 ): RunningJudge<CommentFacts> {
-  const viralShard = `shard${placeKey(VIRAL_VIDEO, params.shards, params.placement)}`;
+  const viralShard = `shard${placeOnRing(VIRAL_VIDEO)}`;
   const requests = new Map<number, TrackedRequest>();
   const ledger = new Ledger(({ body }) => requests.get((body as Comment).id));
   const queues = new Map<string, readonly TrackedRequest[]>();
@@ -42,12 +37,10 @@ export function createCommentsJudge(
   let failedPageCount = 0;
 
   function listTags(request: TrackedRequest, end: RequestEnd): CommentTag[] {
-    const { video, isPage, queue, shards } = request;
+    const { video, queue, shards } = request;
     const tags: CommentTag[] = [getStatus(request, end)];
     if (isViral(video)) return tags;
-    if (isPage && end === 'timeout') tags.push('quiet-page-failed');
-    if (end === 'rejected' && queue?.videos.some(isViral))
-      tags.push(shards[0] === viralShard ? 'neighbour' : 'new-neighbour');
+    if (end === 'rejected' && queue?.videos.some(isViral) && shards[0] !== viralShard) tags.push('new-neighbour');
     return tags;
   }
 

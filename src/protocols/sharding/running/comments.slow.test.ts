@@ -106,9 +106,7 @@ function createOracle(trace: readonly Entry[]) {
       right: isAnswered && !isRejected,
       error: isRejected || isFailedPage,
       unknown: !isPage && !isAnswered,
-      neighbour: isNeighbour && first.sent.to === SHARDS.B,
       'new-neighbour': isNeighbour && first.sent.to !== SHARDS.B,
-      'quiet-page-failed': isQuiet && isFailedPage,
     };
     const claims = Object.entries(facts).map(([source, holds]) => claim(source, holds));
     return { tags, claims, isRejected, isFailedPage };
@@ -116,25 +114,21 @@ function createOracle(trace: readonly Entry[]) {
 }
 
 it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-  checkOutcomes(
-    runs,
-    ['right', 'error', 'unknown', 'neighbour', 'new-neighbour', 'quiet-page-failed'],
-    ({ trace }) => {
-      const readRequest = createOracle(trace);
-      const counts = { rejectedCount: 0, unansweredCount: 0, failedPageCount: 0 };
-      return ({ id, startUs, endUs, moment }) => {
-        const { tags, claims, isRejected, isFailedPage } = readRequest(
-          Number(id.split('/')[1]),
-          endUs - startUs,
-        );
-        counts.rejectedCount += Number(isRejected);
-        counts.unansweredCount += Number(tags.unknown);
-        counts.failedPageCount += Number(isFailedPage);
-        expect(moment.facts).toEqual(counts);
-        return { tags: Object.entries(tags).flatMap(([tag, isSet]) => (isSet ? tag : [])), claims };
-      };
-    },
-  );
+  checkOutcomes(runs, ['right', 'error', 'unknown', 'new-neighbour'], ({ trace }) => {
+    const readRequest = createOracle(trace);
+    const counts = { rejectedCount: 0, unansweredCount: 0, failedPageCount: 0 };
+    return ({ id, startUs, endUs, moment }) => {
+      const { tags, claims, isRejected, isFailedPage } = readRequest(
+        Number(id.split('/')[1]),
+        endUs - startUs,
+      );
+      counts.rejectedCount += Number(isRejected);
+      counts.unansweredCount += Number(tags.unknown);
+      counts.failedPageCount += Number(isFailedPage);
+      expect(moment.facts).toEqual(counts);
+      return { tags: Object.entries(tags).flatMap(([tag, isSet]) => (isSet ? tag : [])), claims };
+    };
+  });
 });
 
 it('says that the traffic crosses its limit exactly where sharding by video rejects comments', () => {

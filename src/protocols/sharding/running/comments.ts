@@ -21,7 +21,7 @@ const GAP_US = 20 * ms;
 const PARAMS = sharding.protocol.params as unknown as ShardingParams;
 const LINKS = range(PARAMS.shards).map((index) => ['app', `shard${index}`] as const);
 /** The videos whose pages are opened in turn: ★, and a quiet one of each shard. */
-const PAGES = [VIRAL_VIDEO, 1, 2, 3];
+const PAGES = [1, VIRAL_VIDEO, 2, 3];
 const GAPS_PER_PAGE = 3;
 const PAGE_MESSAGES: Readonly<Record<string, string>> = { read: 'read', rows: 'rows' };
 
@@ -80,7 +80,11 @@ export const comments: RunningSystem<CommentFacts, CommentTag> = {
   nameMessage: ({ kind, body }) => (kind === 'comment' ? `on ${formatVideo((body as Comment).key)}` : kind),
   lanes: ['app', ...LINKS.map(([, shard]) => shard)],
   clientGroups: [{ label: 'Traffic', nodes: ['app'] }],
-  statusNames: { right: 'done', error: 'rejected or failed', unknown: 'no answer' },
+  statusNames: {
+    right: 'saved or loaded',
+    error: 'comment rejected or page failed',
+    unknown: 'comment unanswered',
+  },
   gapUs: GAP_US,
   recentCount: 12,
   getRequests,
@@ -92,7 +96,7 @@ export const comments: RunningSystem<CommentFacts, CommentTag> = {
   },
   sliders: {
     hot: {
-      label: 'Share on ★',
+      label: 'Comments on ★',
       min: 0,
       max: 90,
       step: 10,
@@ -102,7 +106,7 @@ export const comments: RunningSystem<CommentFacts, CommentTag> = {
       describeLimit: describeLoad,
     },
     load: {
-      label: 'Comments',
+      label: 'All comments',
       min: 60,
       max: 140,
       step: 20,
@@ -112,7 +116,7 @@ export const comments: RunningSystem<CommentFacts, CommentTag> = {
     },
     loss: createLossSlider(LINKS),
   },
-  crashable: Object.fromEntries(LINKS.map(([, shard]) => [shard, [99, 0]])),
+  crashable: Object.fromEntries(LINKS.map(([, shard]) => [shard, [92, 0]])),
   cuttable: LINKS.slice(1, 2),
-  createJudge: (design, report) => createCommentsJudge({ ...PARAMS, ...design }, report),
+  createJudge: (_design, report) => createCommentsJudge(report),
 };

@@ -2,13 +2,15 @@
 
 import type { Context, NodeId, Role } from '#/engine/sim';
 import { second } from '#/engine/units';
-import { placeKey } from '../placement';
 import { QUEUE_CAPACITY, WRITES_PER_SECOND } from '../shard';
-import { getOtherKey, isViral } from '../traffic';
+import { isViral } from '../traffic';
 import type { Comment, ShardingParams, ShardState } from '../types';
+import { placeOnRing } from './ring';
 
 /** Longer than a round trip and a full queue together. */
 export const TIMEOUT_US = 175_000;
+/** Users have the IDs from 1. They comment in turn, and each shard owns a third of them. */
+export const USER_COUNT = 12;
 const WRITE_US = second / WRITES_PER_SECOND;
 
 /** A `read` asks a shard for its comments on a video, which `rows` stands for. */
@@ -29,18 +31,18 @@ export const getRequestId = (op: string): number => Number(op.split('/')[1]);
 
 /** Returns the shards that can have comments on a video, one for each part of its key. */
 function listShards(ctx: PageContext, video: number): readonly NodeId[] {
-  const { shardKey, parts, shards, placement } = ctx.params;
+  const { shardKey, parts } = ctx.params;
   if (shardKey === 'user') return ctx.nodes('shard');
   const length = isViral(video) ? parts : 1;
-  return Array.from(
-    { length },
-    (_, part) => ctx.nodes('shard')[placeKey(video + part, shards, placement)] ?? [],
-  ).flat();
+  return Array.from({ length }, (_, part) => ctx.nodes('shard')[placeOnRing(video + part)] ?? []).flat();
 }
 
 function pickShard(ctx: PageContext, state: AppState, video: number): readonly NodeId[] {
   const shards = listShards(ctx, video);
-  const turn = ctx.params.shardKey === 'user' ? getOtherKey(state.commentCount++, 'user') : state.viralCount;
+  const turn =
+    ctx.params.shardKey === 'user'
+      ? placeOnRing((state.commentCount++ % USER_COUNT) + 1)
+      : state.viralCount;
   if (isViral(video)) state.viralCount++;
   return shards.filter((_, index) => index === turn % shards.length);
 }
