@@ -1,8 +1,18 @@
 import { definePlayground, second } from '#/course/author';
 import { visits } from '#/protocols/cache-aside/running/visits';
+import curves from './curves.json' with { type: 'json' };
+
+const old = { type: 'gauge', gauge: 'old', label: 'old prices shown', singular: 'old price shown' } as const;
+const failed = {
+  type: 'gauge',
+  gauge: 'failed',
+  label: 'visitors without a price',
+  singular: 'visitor without a price',
+} as const;
 
 export default definePlayground({
   system: visits,
+  intro: 'Web shows visitors a price, from its cache or the database. Admin changes that price.',
   rows: [
     {
       id: 'plain',
@@ -18,51 +28,108 @@ export default definePlayground({
     },
     {
       id: 'leases',
-      label: '+ Leases',
-      rule: 'Only the read with the lease may set the entry, which lasts 2 s.',
+      label: 'TTL + leases',
+      rule: 'Only the lease’s holder may set the entry, for 2 s. Other readers ask again.',
       params: { ttlUs: 2 * second, design: 'leases' },
     },
   ],
   sliders: ['query', 'loss'],
-  meters: [
-    { type: 'gauge', gauge: 'old', label: 'saw old price' },
-    { type: 'gauge', gauge: 'failed', label: 'got no price' },
-    { type: 'wait', label: 'recent wait' },
-  ],
+  meters: [old, failed, { type: 'wait', label: 'average wait', clients: 'Visitors' }],
+  curves,
   steps: [
     {
       id: 'ttl-causes-errors',
-      text: 'Make a visitor get no price with “TTL”, but get it with “No TTL”.',
-      hint: 'Set “A query takes” to 1100 ms, and wait until the cache’s entry expires.',
-      conclusion: 'A TTL has a cost: an expiry is enough to start a stampede.',
-      needs: [
-        { row: 'ttl', tag: 'expiry-stampede' },
-        { row: 'plain', tag: 'right', isSameRequest: true },
-      ],
-      solution: [{ type: 'set', slider: 'query', value: 1100 }],
+      guess: {
+        facts:
+          'A visitor comes every 400 ms, and the price never changes. The database runs 2 queries at once, and rejects a third.',
+        question: 'How slow must a query be, until visitors of “TTL” get no price?',
+        options: ['Over 400 ms', 'Over 800 ms', 'Over 1200 ms', 'Over 2 s'],
+        answer: 1,
+      },
+      rows: ['ttl', 'leases'],
+      meters: [failed],
+      controls: [{ type: 'slider', slider: 'query' }],
+      curve: { slider: 'query', unit: 'per 100 visitors, in the long run' },
+      text: 'Slow the queries down, until a visitor gets no price.',
+      hint: 'The third reader must miss while the first query still runs. Try 900 ms, and wait for an expiry.',
+      range: { slider: 'query', min: 900 },
+      needs: [{ row: 'ttl', tag: 'expiry-stampede' }],
+      solution: [{ type: 'set', slider: 'query', value: 900 }],
+      conclusion:
+        'A third reader then misses while two queries still run, so an expiry is enough for a stampede. With leases, every visitor gets a price, because only one reader queries while the others wait.',
     },
     {
       id: 'old-despite-leases',
-      text: 'Make “+ Leases” show an old price because a message gets lost.',
-      hint: 'Cut the link between Admin and the cache. Then press “Raise the price”.',
-      conclusion: 'Leases need the delete to arrive, so keep the TTL too.',
-      needs: [{ row: 'leases', tag: 'undeleted' }],
-      solution: [{ type: 'cut', link: 'admin-cache' }, { type: 'act', action: 'change' }, 6],
+      guess: {
+        facts:
+          'The link from Admin to the cache is cut. Admin then raises the price in the database, and keeps repeating its delete.',
+        question: 'How long does “TTL + leases” show the old price?',
+        options: ['Not at all', 'Up to about 2 s', 'Until the link heals'],
+        answer: 1,
+      },
+      rows: ['plain', 'leases'],
+      meters: [old],
+      controls: [
+        {
+          type: 'fault',
+          label: 'Cut Admin–Cache',
+          repairLabel: 'Heal the link',
+          changes: [{ type: 'cut', link: 'admin-cache' }],
+        },
+        { type: 'action', action: 'change' },
+      ],
+      text: 'Cut the link, and then raise the price.',
+      hint: 'Press “Cut Admin–Cache” and then “Raise the price”. Leave the link cut.',
+      needs: [
+        { row: 'leases', node: 'web', tag: 'right' },
+        { row: 'plain', tag: 'undeleted', isSameRequest: true },
+      ],
+      misses: [
+        {
+          row: 'plain',
+          node: 'admin',
+          tag: 'right',
+          text: 'That delete reached the cache. Cut the link first, and then raise the price.',
+        },
+      ],
+      solution: [
+        { type: 'cut', link: 'admin-cache' },
+        { type: 'act', action: 'change' },
+      ],
+      conclusion:
+        'Leases don’t help if the delete never arrives. The old price goes within about 2 s only because the entry expires. “No TTL” keeps it until a delete gets through, so keep a TTL even with leases.',
     },
     {
       id: 'only-with-leases',
-      text: 'Make “No TTL” and “TTL” show a stale price, but not “+ Leases”.',
-      hint: 'Set “A query takes” to 500 ms. Then press “Raise it during a miss”.',
-      conclusion: 'The old set was refused. In return, this visitor waited for a query.',
+      rows: ['ttl', 'leases'],
+      meters: [
+        { type: 'count', status: 'wrong', label: 'stale prices shown', singular: 'stale price shown' },
+      ],
+      controls: [
+        { type: 'slider', slider: 'query' },
+        { type: 'action', action: 'change' },
+        { type: 'action', action: 'race' },
+      ],
+      text: 'Now every delete arrives. Make “TTL” show an old price after the delete anyway, while “TTL + leases” doesn’t.',
+      hint: 'The reader must be slower than the whole write. Set “A query takes” to 500 ms, and then press “Raise it during a miss”.',
       needs: [
         { row: 'leases', tag: 'refilled' },
-        { row: 'plain', tag: 'wrong', isSameRequest: true },
         { row: 'ttl', tag: 'wrong', isSameRequest: true },
+      ],
+      misses: [
+        {
+          row: 'ttl',
+          node: 'admin',
+          tag: 'right',
+          text: 'The delete has arrived. If a slow reader still holds the old price, the next visitors will see it.',
+        },
       ],
       solution: [
         { type: 'set', slider: 'query', value: 500 },
         { type: 'act', action: 'race' },
       ],
+      conclusion:
+        'A slow reader set the old price after the delete. A TTL only limits how long that stale set lasts. With leases, the cache refused it, because the delete had cancelled the reader’s lease.',
     },
   ],
 });

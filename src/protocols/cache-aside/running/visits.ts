@@ -55,7 +55,12 @@ export const visits: RunningSystem<VisitFacts, VisitTag> = {
   scene: visitsScene,
   lanes: ['web', 'database', 'cache', 'admin'],
   clientGroups: [{ label: 'Visitors', nodes: ['web'] }],
-  statusNames: { right: 'current', unsynced: 'not deleted yet', error: 'no price', wrong: 'stale' },
+  statusNames: {
+    right: 'current price',
+    unsynced: 'old price, not yet deleted',
+    error: 'no price',
+    wrong: 'stale price',
+  },
   gapUs: GAP_MS * ms,
   recentCount: 12,
   getRequests: () => [{ node: 'web', op: { f: 'read' } }],
