@@ -54,7 +54,15 @@ export default definePlayground({
       },
       rows: ['arrival', 'wait'],
       // Ben buzzes once per question, and his buzz is blamed exactly if Lisbon shows it before Ann's.
-      meters: [{ ...swapped, clients: 'Ben', label: 'questions with two winners', singular: 'question with two winners' }, wait],
+      meters: [
+        {
+          ...swapped,
+          clients: 'Ben',
+          label: 'questions with two winners',
+          singular: 'question with two winners',
+        },
+        wait,
+      ],
       controls: [{ type: 'slider', slider: 'delay' }],
       curve: { slider: 'delay', unit: 'per 100 questions, in the long run' },
       text: 'Slow the link down to 120 ms, and compare the screens.',
@@ -78,7 +86,10 @@ export default definePlayground({
         answer: 1,
       },
       rows: ['numbers', 'wait'],
-      meters: [swapped, { type: 'gauge', gauge: 'holds', label: 'buzzes held back', singular: 'buzz held back' }],
+      meters: [
+        swapped,
+        { type: 'gauge', gauge: 'holds', label: 'buzzes held back', singular: 'buzz held back' },
+      ],
       controls: [{ type: 'slider', slider: 'loss' }],
       text: 'Lose 30 % of the messages, and watch Oslo’s screen.',
       hint: 'Set “Messages lost” to about 30 %, and wait. One buzz must get lost, and Ann’s next must get through.',

@@ -98,7 +98,7 @@ export default definePlayground({
         { type: 'slider', slider: 'load' },
       ],
       text: 'Can a split hurt a quiet video? Make “Split key” reject a quiet video’s comment that “By video” saves.',
-      hint: 'Set “All comments” to 140/s, and “Comments on ★” to 80 %. Half of ★ is then too much for Shard C.',
+      hint: 'Set “All comments” to 140/s, and “Comments on ★” to 70 %. Half of ★ is then too much for Shard C.',
       needs: [
         { row: 'split', tag: 'new-neighbour' },
         { row: 'video', tag: 'right', isSameRequest: true },
@@ -110,10 +110,7 @@ export default definePlayground({
           text: 'Shard B of “By video” is full. For your goal, Shard C of “Split key” must get well over 50 comments per second.',
         },
       ],
-      solution: [
-        { type: 'set', slider: 'load', value: 140 },
-        { type: 'set', slider: 'hot', value: 80 },
-      ],
+      solution: [{ type: 'set', slider: 'load', value: 140 }, { type: 'set', slider: 'hot', value: 70 }, 20],
       conclusion:
         'A split removes no load, and gives the hot key new neighbours on Shard C. In all, “Split key” still rejects far fewer comments, because two shards write for ★.',
     },

@@ -91,7 +91,7 @@ export default definePlayground({
         facts:
           'Now take the two strongest models. A partition cuts Cem’s server off from both others. Ann and Bob keep writing, and Cem only reads.',
         question: 'In which chat does Cem still get answers?',
-        options: ['In neither', 'In “Sequential”', 'In both'],
+        options: ['In neither', 'In Sequential', 'In both'],
         answer: 1,
       },
       rows: ['sequential', 'linearizable'],

@@ -31,7 +31,7 @@ export default {
     'old-despite-leases': [
       { quote: 'Up to about 2 s', row: 'leases', meter: old, isTotal: true, is: [0, 5] },
       {
-        quote: 'within about 2 s only because the entry expires',
+        quote: 'The old price goes within about 2 s only because the entry expires',
         row: 'leases',
         meter: old,
         isTotal: true,

@@ -38,10 +38,10 @@ export default {
         quote: 'still rejects far fewer comments, because two shards write for ★',
         row: 'split',
         meter: rejected,
-        is: [18, 21],
+        is: [15, 18],
         without: { params: { parts: 1 } },
       },
-      { quote: 'far fewer', row: 'video', meter: rejected, is: [44, 47], beats: 'split' },
+      { quote: 'far fewer', row: 'video', meter: rejected, is: [38, 41], beats: 'split' },
     ],
   },
 } satisfies LessonClaims;

@@ -27,7 +27,7 @@ export default {
       },
     ],
     'stale-or-silent': [
-      { quote: 'In “Sequential”', row: 'sequential', meter: unanswered, is: [0, 0] },
+      { quote: 'In Sequential', row: 'sequential', meter: unanswered, is: [0, 0] },
       // The first read after the cut can still be up to date.
       { quote: 'however old it gets', row: 'sequential', meter: stale, isTotal: true, is: [18, 200] },
       {

@@ -158,7 +158,8 @@ export const teamChat = createChat({
   harms: ['early'],
   statusNames: {
     ...STATUS_NAMES,
-    right: 'after its causes', unknown: 'unconfirmed',
+    right: 'after its causes',
+    unknown: 'unconfirmed',
     error: 'phone down or full',
     wrong: 'shown before a cause',
   },

@@ -40,7 +40,8 @@ export function createCommentsJudge(
     const { video, queue, shards } = request;
     const tags: CommentTag[] = [getStatus(request, end)];
     if (isViral(video)) return tags;
-    if (end === 'rejected' && queue?.videos.some(isViral) && shards[0] !== viralShard) tags.push('new-neighbour');
+    if (end === 'rejected' && queue?.videos.some(isViral) && shards[0] !== viralShard)
+      tags.push('new-neighbour');
     return tags;
   }
 

@@ -71,7 +71,7 @@ export const comments: RunningSystem<CommentFacts, CommentTag> = {
     ...(scenario as Scenario),
     nodes: (scenario as Scenario).nodes.slice(0, 1 + PARAMS.shards),
     links: LINKS.map(([a, b]) => link(a, b, constantLatency(25 * ms))) as Scenario['links'],
-    playbackUsPerSecond: 50 * ms,
+    playbackUsPerSecond: 80 * ms,
     workload: [],
     script: [],
     knobs: [],

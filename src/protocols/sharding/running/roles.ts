@@ -40,9 +40,7 @@ function listShards(ctx: PageContext, video: number): readonly NodeId[] {
 function pickShard(ctx: PageContext, state: AppState, video: number): readonly NodeId[] {
   const shards = listShards(ctx, video);
   const turn =
-    ctx.params.shardKey === 'user'
-      ? placeOnRing((state.commentCount++ % USER_COUNT) + 1)
-      : state.viralCount;
+    ctx.params.shardKey === 'user' ? placeOnRing((state.commentCount++ % USER_COUNT) + 1) : state.viralCount;
   if (isViral(video)) state.viralCount++;
   return shards.filter((_, index) => index === turn % shards.length);
 }
