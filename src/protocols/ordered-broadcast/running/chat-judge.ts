@@ -1,18 +1,11 @@
 /** Follows each post until every copy shows it, and each read until it is answered. */
 
 import { asMessage } from '#/engine/contracts/selectors';
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import { KEPT_GAPS } from '#/engine/running/session';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
-import {
-  type Account,
-  createExplainer,
-  type Flight,
-  type Journey,
-  type Read,
-  toExplanation,
-} from './explain-chat';
+import { type Account, createExplainer, type Journey, type Read, toExplanation } from './explain-chat';
 import {
   type ChatMessages,
   type ChatParams,
@@ -29,17 +22,8 @@ import { type Anomaly, getUserId, type Story } from './story';
 /**
  * `held`: a server held it back. `piled up`: together with another post. `held at home`: its writer's server did,
  * although none of its own messages was lost. `overtaken`: the coordinator put three later posts before it.
- * `unsaved`: a read lacks a post whose writer is still waiting. `all three`: its design has shown every anomaly.
  */
-export type ChatTag =
-  | Status
-  | Anomaly
-  | 'held'
-  | 'piled up'
-  | 'held at home'
-  | 'overtaken'
-  | 'unsaved'
-  | 'all three';
+export type ChatTag = Status | Anomaly | 'held' | 'piled up' | 'held at home' | 'overtaken';
 
 export interface ChatFacts {
   readonly anomalies: readonly Anomaly[];
@@ -48,6 +32,8 @@ export interface ChatFacts {
   /** What the latest read missed, if it was stale. */
   readonly missed: { readonly node: string; readonly text: string } | null;
   readonly heldCounts: Readonly<Record<string, number>>;
+  /** How often a server has begun to hold a post back. */
+  readonly holdCount: number;
 }
 
 /** Something harmless that happened to a post. An outcome has its tags only if it tells of it. */
@@ -81,14 +67,14 @@ export class ChatJudge implements RunningJudge<ChatFacts> {
   /** By call, in the order of writing. */
   private readonly posts = new Map<string, TrackedPost>();
   private readonly reads = new Map<string, TrackedRead>();
-  private readonly flights = new Map<string, Flight>();
+  private readonly ledger = new Ledger(() => null);
   /** By server. */
   private readonly visiblePosts = new Map<string, readonly ChatPost[]>();
   /** The posts that this event has brought to their last screen in order. */
   private readonly finished: { readonly tracked: TrackedPost; readonly remark: Remark }[] = [];
   private readonly servers: readonly string[];
   private readonly explainer: ReturnType<typeof createExplainer>;
-  private facts: ChatFacts = { anomalies: [], misplaced: [], missed: null, heldCounts: {} };
+  private facts: ChatFacts = { anomalies: [], misplaced: [], missed: null, heldCounts: {}, holdCount: 0 };
   private nowUs: Micros = 0;
 
   constructor(
@@ -106,8 +92,9 @@ export class ChatJudge implements RunningJudge<ChatFacts> {
 
   onEntry(entry: Entry): void {
     this.nowUs = entry.at;
-    if (entry.type === 'sent') this.onSent(entry);
-    else if (entry.type === 'delivered' || entry.type === 'dropped') this.onMessageEnd(entry);
+    const message = this.ledger.read(entry);
+    if (message?.end) this.onMessageEnd(message, message.end);
+    else if (message) this.onSent(message);
     else if (entry.type === 'timer fired') this.onDeadline(entry.name);
     else if (entry.type !== 'persisted') return;
     else if (entry.key === 'written') this.onWritten(entry.value as ChatPost);
@@ -124,32 +111,28 @@ export class ChatJudge implements RunningJudge<ChatFacts> {
     );
   }
 
-  private onSent(sent: EntryOf<'sent'>): void {
+  private onSent(message: LoggedMessage): void {
+    const { sent } = message;
     const { kind, body } = asMessage<ChatMessages>(sent);
-    const flight = { sent, end: null };
-    this.flights.set(getMessageKey(sent), flight);
-    for (const { firstTries } of this.listCarried(sent)) firstTries[sent.to] ??= flight;
+    for (const { firstTries } of this.listCarried(sent)) firstTries[sent.to] ??= message;
     if (kind === 'rejected') this.reject(body.call, sent.from, false);
     if (kind !== 'read' && kind !== 'readReply') return;
     if (sent.from === getUserId(sent.to)) {
       const written = [...this.posts.values()];
       const saved = written.filter(({ answeredUs }) => answeredUs !== null);
-      this.reads.set(body.call, { server: sent.to, startUs: sent.at, flights: [], written, saved });
-    } else if (sent.to !== getUserId(sent.from)) this.reads.get(body.call)?.flights.push(flight);
+      this.reads.set(body.call, { server: sent.to, startUs: sent.at, messages: [], written, saved });
+    } else if (sent.to !== getUserId(sent.from)) this.reads.get(body.call)?.messages.push(message);
     else if (kind === 'readReply') this.onRead(body.call, body.shown);
   }
 
-  private onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {
-    const flight = this.flights.get(getMessageKey(end)) as Flight;
-    this.flights.delete(getMessageKey(end));
-    flight.end = end;
+  private onMessageEnd(message: LoggedMessage, end: EntryOf<'delivered' | 'dropped'>): void {
     if (end.type === 'dropped') {
       if (end.from === getUserId(end.to))
-        this.reject((flight.sent.body as { call: string }).call, end.to, true);
+        this.reject((message.sent.body as { call: string }).call, end.to, true);
       return;
     }
-    for (const tracked of this.listCarried(flight.sent)) {
-      tracked.arrivals[end.to] ??= flight;
+    for (const tracked of this.listCarried(message.sent)) {
+      tracked.arrivals[end.to] ??= message;
       if (end.kind !== 'saved') continue;
       tracked.answeredUs = end.at;
       this.update(tracked);
@@ -210,7 +193,15 @@ export class ChatJudge implements RunningJudge<ChatFacts> {
 
   /** Finds the posts that a server has begun to hold back. */
   private onHandled(node: string, { held }: Replica): void {
-    this.facts = { ...this.facts, heldCounts: { ...this.facts.heldCounts, [node]: held.length } };
+    const { trigger } = this.ledger;
+    const newCount = held.filter(
+      ({ call }) => trigger && this.posts.get(call)?.arrivals[node] === trigger,
+    ).length;
+    this.facts = {
+      ...this.facts,
+      heldCounts: { ...this.facts.heldCounts, [node]: held.length },
+      holdCount: this.facts.holdCount + newCount,
+    };
     for (const { call, author } of held) {
       const tracked = this.posts.get(call) as TrackedPost;
       // Of two servers that hold a post, the first is described, unless only the second has a pile.
@@ -256,13 +247,12 @@ export class ChatJudge implements RunningJudge<ChatFacts> {
     const missing = missed ?? read.written.findLast(isMissing);
     const account = this.explainer.explainRead(read, this.nowUs, missing, missed !== undefined);
     this.facts = { ...this.facts, missed: missed ? { node: read.server, text: missed.post.text } : null };
-    const rightTags: [Status, ...ChatTag[]] = missing ? ['right', 'unsaved'] : ['right'];
     this.emit(
       call,
       read.server,
       read.startUs,
       this.nowUs,
-      missed ? this.addAnomaly('stale') : rightTags,
+      missed ? this.addAnomaly('stale') : ['right'],
       account,
     );
   }
@@ -315,7 +305,7 @@ export class ChatJudge implements RunningJudge<ChatFacts> {
   private addAnomaly(anomaly: Anomaly): [Status, ...ChatTag[]] {
     const anomalies = [...new Set([...this.facts.anomalies, anomaly])];
     this.facts = { ...this.facts, anomalies };
-    return anomalies.length === 3 ? ['wrong', anomaly, 'all three'] : ['wrong', anomaly];
+    return ['wrong', anomaly];
   }
 
   private blame(

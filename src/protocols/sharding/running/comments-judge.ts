@@ -1,20 +1,16 @@
 /** Follows each comment and each page view to its answers or its timeout. */
 
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
-import { placeKey } from '../placement';
 import { isViral, VIRAL_VIDEO } from '../traffic';
-import type { Comment, ShardingParams } from '../types';
+import type { Comment } from '../types';
 import { explainRequest, type RequestEnd, type TrackedRequest } from './explain-request';
+import { placeOnRing } from './ring';
 import { getRequestId } from './roles';
 
-/**
- * `neighbour`: a quiet video's comment, rejected by a queue that held comments on ★.
- * `new-neighbour`: the same, on a shard that ★ wouldn't use with a single key.
- * `quiet-page-failed`: a quiet video's page, which missed an answer.
- */
-export type CommentTag = Status | 'neighbour' | 'new-neighbour' | 'quiet-page-failed';
+/** `new-neighbour`: a quiet video's comment, rejected by a queue with comments on ★ that only a split has put there. */
+export type CommentTag = Status | 'new-neighbour';
 
 export interface CommentFacts {
   /** Comments whose rejection reached the app. */
@@ -30,24 +26,22 @@ function getStatus({ isPage }: TrackedRequest, end: RequestEnd): Status {
 }
 
 export function createCommentsJudge(
-  params: ShardingParams,
   report: (outcome: Outcome<CommentTag>) => void,
 ): RunningJudge<CommentFacts> {
-  const viralShard = `shard${placeKey(VIRAL_VIDEO, params.shards, params.placement)}`;
+  const viralShard = `shard${placeOnRing(VIRAL_VIDEO)}`;
   const requests = new Map<number, TrackedRequest>();
-  const flights = new Map<string, TrackedRequest>();
+  const ledger = new Ledger(({ body }) => requests.get((body as Comment).id));
   const queues = new Map<string, readonly TrackedRequest[]>();
   let rejectedCount = 0;
   let unansweredCount = 0;
   let failedPageCount = 0;
 
   function listTags(request: TrackedRequest, end: RequestEnd): CommentTag[] {
-    const { video, isPage, queue, shards } = request;
+    const { video, queue, shards } = request;
     const tags: CommentTag[] = [getStatus(request, end)];
     if (isViral(video)) return tags;
-    if (isPage && end === 'timeout') tags.push('quiet-page-failed');
-    if (end === 'rejected' && queue?.videos.some(isViral))
-      tags.push(shards[0] === viralShard ? 'neighbour' : 'new-neighbour');
+    if (end === 'rejected' && queue?.videos.some(isViral) && shards[0] !== viralShard)
+      tags.push('new-neighbour');
     return tags;
   }
 
@@ -62,20 +56,14 @@ export function createCommentsJudge(
     report({ id, node, startUs, endUs, status: getStatus(request, end), listTags: () => tags, explain });
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
-    const request = requests.get((sent.body as Comment).id);
-    if (!request) return;
-    request.entries.push(sent);
-    flights.set(getMessageKey(sent), request);
+  function onSent(request: TrackedRequest, message: LoggedMessage): void {
+    const { sent } = message;
+    request.messages.push(message);
     if (sent.from === 'app') request.shards.push(sent.to);
     else queues.set(sent.from, queues.get(sent.from)?.filter((other) => other !== request) ?? []);
   }
 
-  function onEnded(end: EntryOf<'delivered' | 'dropped'>): void {
-    const request = flights.get(getMessageKey(end));
-    if (!request) return;
-    flights.delete(getMessageKey(end));
-    request.entries.push(end);
+  function onEnded(request: TrackedRequest, end: EntryOf<'delivered' | 'dropped'>): void {
     if (end.type === 'dropped') request.failure ??= end;
     else if (end.kind === 'comment') {
       const queue = queues.get(end.to) ?? [];
@@ -87,6 +75,7 @@ export function createCommentsJudge(
 
   return {
     onEntry(entry: Entry) {
+      const message = ledger.read(entry);
       if (entry.type === 'invoked') {
         const [video, isPage] = [Number(entry.value), entry.f !== 'write'];
         requests.set(getRequestId(entry.op), {
@@ -94,11 +83,11 @@ export function createCommentsJudge(
           video,
           isPage,
           shards: [],
-          entries: [],
+          messages: [],
           answerCount: 0,
         });
-      } else if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
+      } else if (message?.subject && message.end) onEnded(message.subject, message.end);
+      else if (message?.subject) onSent(message.subject, message);
       else if (entry.type === 'timer fired' && entry.node === 'app') {
         const request = requests.get(Number(entry.name.split(' ')[1]));
         if (request) judge(request, 'timeout', entry.at);
