@@ -1,6 +1,6 @@
 /** Judges backups, order by order. An order is wrong if a backup as of some time has a step without its cause. */
 
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Params } from '#/engine/sim';
 import { ms } from '#/engine/units';
@@ -26,6 +26,9 @@ export interface BackupFacts {
 
 const LARGE_ERROR_US = 100 * ms;
 
+const getTime = (message: LoggedMessage | undefined) =>
+  (message?.sent.body as Timestamped | undefined)?.time ?? ZERO_TIME;
+
 function getStatus(order: StampedOrder): Status {
   if (findOrphan(order)) return 'wrong';
   // An order that stops after its payment has had an effect.
@@ -48,13 +51,9 @@ export function createBackupJudge(
   report: (outcome: Outcome<BackupTag>) => void,
 ): RunningJudge<BackupFacts> {
   const openOrders = new Map<string, StampedOrder>();
-  const messagesInFlight = new Map<string, EntryOf<'sent'>>();
+  const ledger = new Ledger(({ body }) => openOrders.get((body as Partial<Job>).call ?? ''));
   let facts: BackupFacts = { order: null, rejectedCount: 0 };
-  /** The message that a server is handling, and its order if it has one. */
-  let arrival:
-    | { readonly delivery: EntryOf<'delivered'>; readonly order: StampedOrder | undefined }
-    | undefined;
-  let ready = { time: ZERO_TIME, entries: [] as readonly Entry[] };
+  let ready: LoggedMessage | undefined;
 
   function endOrder(order: StampedOrder, { at: endUs }: Entry): void {
     const { op: id, node, at: startUs } = order.invoked;
@@ -67,9 +66,10 @@ export function createBackupJudge(
 
   function onSave(entry: EntryOf<'persisted'>): void {
     const { key, value, node, at } = entry;
-    if (key === 'rejected' && arrival?.order) {
-      arrival.order.rejection = arrival.delivery;
-      endOrder(arrival.order, entry);
+    const { subject: rejected, end } = ledger.trigger ?? {};
+    if (key === 'rejected' && rejected && end?.type === 'delivered') {
+      rejected.rejection = end;
+      endOrder(rejected, entry);
     }
     if (key !== 'log') return;
     const [line] = value as unknown as [Omit<Step, 'node' | 'at'>];
@@ -79,18 +79,12 @@ export function createBackupJudge(
     if (order.steps.length === SERVERS.length) endOrder(order, entry);
   }
 
-  function onMessage(entry: EntryOf<'sent' | 'delivered' | 'dropped'>): void {
-    const key = getMessageKey(entry);
-    const sent = entry.type === 'sent' ? entry : (messagesInFlight.get(key) as EntryOf<'sent'>);
-    const { call = '', time = ZERO_TIME } = sent.body as Partial<Job & Timestamped>;
-    const order = openOrders.get(call);
-    order?.entries.push(entry);
-    if (entry.type === 'sent') messagesInFlight.set(key, entry);
-    else messagesInFlight.delete(key);
-    if (entry.type === 'delivered') {
-      arrival = { delivery: entry, order };
-      if (entry.kind === 'notify' && maxClock(ready.time, time) === time)
-        ready = { time, entries: [sent, entry] };
+  function onMessage(message: LoggedMessage<StampedOrder | undefined>, entry: Entry): void {
+    const order = message.subject;
+    if (entry.type === 'sent') order?.messages.push(message);
+    if (entry.type === 'delivered' && entry.kind === 'notify') {
+      const time = getTime(message);
+      if (maxClock(getTime(ready), time) === time) ready = message;
     }
     if (entry.type !== 'dropped' || !order) return;
     order.drop = entry;
@@ -99,10 +93,11 @@ export function createBackupJudge(
 
   return {
     onEntry(entry) {
+      const message = ledger.read(entry);
       if (entry.type === 'invoked')
-        openOrders.set(entry.op, { invoked: entry, steps: [], entries: [], ready: ready.entries });
+        openOrders.set(entry.op, { invoked: entry, steps: [], messages: [], ready });
       if (entry.type === 'persisted') onSave(entry);
-      if (entry.type === 'sent' || entry.type === 'delivered' || entry.type === 'dropped') onMessage(entry);
+      if (message) onMessage(message, entry);
     },
     getFacts: () => facts,
   };

@@ -1,10 +1,10 @@
 import { cross, group, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import type { RunSnapshot } from '#/engine/contracts';
-import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
+import { checkOutcomes, cut, playRuns, playScript, set } from '#/engine/running/conformance.fixture';
+import { listFinalOutcomes } from '#/engine/running/random-play.fixture';
 import {
   type Claim,
-  checkClaims,
   listOfCall,
   parseMs,
   splitNames,
@@ -24,24 +24,12 @@ const DESIGNS = [
   { params: { timestamps: 'hybrid', maxOffsetUs: MAX_OFFSET_US } },
 ];
 
-/** Payment's clock is corrected while its timestamps are ahead, and Shop hears of none of them. */
-const corrected = recordSession(backups, DESIGNS);
-corrected.session.apply({ type: 'cut', link: 'kitchen-shop' });
-corrected.session.apply({ type: 'set', slider: 'skew', value: 400 });
-corrected.waitGaps(3);
-corrected.session.apply({ type: 'set', slider: 'skew', value: 0 });
-corrected.waitGaps(4);
-
-/** A “ready” pulls Shop ahead, but by less than an order takes. */
-const slightlyAhead = recordSession(backups, DESIGNS);
-slightlyAhead.session.apply({ type: 'set', slider: 'skew', value: 200 });
-slightlyAhead.waitGaps(4);
-
-const runs = [
-  corrected,
-  slightlyAhead,
-  ...range(50).map((seed) => playRandomly(backups, DESIGNS, seed)),
-].flatMap((play) => play.runs.map((run, row) => ({ ...run, row })));
+const runs = playRuns(backups, DESIGNS, 50, [
+  // Payment's clock is corrected while its timestamps are ahead, and Shop hears of none of them.
+  [cut('kitchen-shop'), set('skew', 400), 3, set('skew', 0), 4],
+  // A “ready” pulls Shop ahead, but by less than an order takes.
+  [set('skew', 200), 4],
+]);
 
 const readLines = (trace: readonly Entry[]) =>
   trace.flatMap((entry) => {
@@ -82,7 +70,7 @@ function createOracle(trace: readonly Entry[], maxOffsetUs: number) {
       unsynced: late[0],
       right: true,
     };
-    const [status] = Object.entries(statuses).find(([, holds]) => holds) ?? [];
+    const [status = ''] = Object.entries(statuses).find(([, holds]) => holds) ?? [];
     const errorMs = Math.max(...own.map(({ l, at }) => Math.abs(l - at))) / ms;
     const tags = [
       status,
@@ -205,7 +193,7 @@ describe('the judge of backups', () => {
           effects: lines.map((value) => ({ name: 'log', node: value.node, at: value.at, value })),
           requests: [{ id, node: 'shop', f: 'order', outcome: 'ok' }],
           view: {
-            params: { sort: 'timestamp', backupUs: 0, ...DESIGNS[run.row]?.params },
+            params: { sort: 'timestamp', backupUs: 0, ...run.params },
             nodes: nodes.map((node) => ({ ...node, durable: { ...durable?.[node.id], log: lines } })),
           },
         };
@@ -223,38 +211,26 @@ describe('the judge of backups', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    const seen = new Set<string>();
-    const known = new Set<string>();
-    for (const run of runs) {
-      const readOrder = createOracle(run.trace, DESIGNS[run.row]?.params.maxOffsetUs ?? 0);
+    checkOutcomes(runs, ['future-order', 'true-time-rejected'], (run) => {
+      const readOrder = createOracle(run.trace, Number(run.params.maxOffsetUs));
       let rejectedCount = 0;
-      for (const [outcome, text] of run.outcomes) {
+      return (outcome) => {
         const { tags, claims, errorMs, isRejected, endUs } = readOrder(outcome.id);
         if (isRejected) rejectedCount++;
         const values = ['error', 'rejected'].map(
           (id) => backups.gauges[id]?.read(outcome.moment.facts as BackupFacts, 0).value,
         );
-        expect([outcome.status, outcome.listTags(), outcome.endUs, values], text).toEqual([
-          tags[0],
-          tags,
-          endUs,
-          [errorMs, rejectedCount],
-        ]);
-        checkClaims(text, claims, seen);
-        for (const [pattern] of claims) known.add(pattern.source);
-      }
-    }
-    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
+        expect([outcome.endUs, values], outcome.id).toEqual([endUs, [errorMs, rejectedCount]]);
+        return { tags, claims };
+      };
+    });
   });
 });
 
 it('names the delay exactly where wall clocks break a backup, and the limit where it rejects an order', () => {
   for (const [skew, delay] of cross(range(-400, 401, 50), [40, 100, 160])) {
-    const { session, runs: recorded, waitGaps } = recordSession(backups, DESIGNS);
-    waitGaps(3);
-    session.apply({ type: 'set', slider: 'delay', value: delay });
-    session.apply({ type: 'set', slider: 'skew', value: skew });
-    waitGaps(4);
+    const script = [3, set('delay', delay), set('skew', skew), 4];
+    const { session, runs: recorded } = playScript(backups, DESIGNS, script);
     const outcomes = recorded.flatMap(listFinalOutcomes).filter(({ startUs }) => startUs > 3 * backups.gapUs);
     const { isCrossed, text } = backups.sliders.skew?.describeLimit?.(session.settings.values) ?? {};
     expect([isCrossed, text?.includes('limit')]).toEqual([

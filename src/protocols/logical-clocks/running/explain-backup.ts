@@ -1,5 +1,6 @@
 /** Explains what a backup makes of an order's timestamps, in at most three sentences. */
 
+import { listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { EntryOf, Micros } from '#/engine/sim';
 import { capitalize, formatDuration, formatList } from '#/engine/text';
@@ -77,7 +78,7 @@ function listSentences(order: StampedOrder): string[] {
 }
 
 export function explainBackup(order: StampedOrder): Explanation {
-  const { steps, entries, ready, rejection, drop } = order;
+  const { steps, messages, ready, rejection, drop } = order;
   const orphan = findOrphan(order);
   const isComplete = !orphan && !rejection && !drop;
   const getTone = (step: Step) => {
@@ -92,7 +93,7 @@ export function explainBackup(order: StampedOrder): Explanation {
   }));
   return {
     text: listSentences(order).join(' '),
-    entries: isComplete && steps[0]?.time.c ? [...ready, ...entries] : entries,
+    entries: listEntries(isComplete && steps[0]?.time.c ? [ready, ...messages] : messages),
     marks: rejection
       ? [...marks, { node: rejection.to, at: rejection.at, label: 'rejects', tone: 'failed' }]
       : marks,

@@ -1,5 +1,6 @@
 /** Explains where the merged log lists an order's lines, in at most three sentences. */
 
+import { listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { EntryOf, Params } from '#/engine/sim';
 import { capitalize, formatCount, formatDuration, formatList } from '#/engine/text';
@@ -65,7 +66,7 @@ function explainAboveEarlier({ line, earlier }: Inversion, params: Params): stri
 }
 
 export function explainOrder(order: Order, params: Params): Explanation {
-  const { lines, entries, drop, aboveOwn, aboveCause, aboveEarlier } = order;
+  const { lines, messages, drop, aboveOwn, aboveCause, aboveEarlier } = order;
   const harm = aboveOwn ?? aboveCause;
   const ending = drop ? [explainDrop(drop)] : [];
   const sentences = harm
@@ -81,7 +82,7 @@ export function explainOrder(order: Order, params: Params): Explanation {
   };
   return {
     text: sentences.join(' '),
-    entries,
+    entries: listEntries(messages),
     marks: [...new Set([...(shown ? [shown.earlier] : []), ...lines])].map((line) => ({
       node: line.node,
       at: line.at,

@@ -1,17 +1,15 @@
 import { cross, range, sort } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { createSnapshot } from '#/engine/results/snapshot';
-import { createEndlessSimulation } from '#/engine/running/endless-run';
-import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
+import { checkOutcomes, playRuns, playScript, replayRun, set } from '#/engine/running/conformance.fixture';
+import { listFinalOutcomes } from '#/engine/running/random-play.fixture';
 import {
   type Claim,
-  checkClaims,
   listOfCall,
   parseMs,
   splitNames,
   traceMessages,
 } from '#/engine/running/trace-oracle.fixture';
-import type { Entry, HistoryEvent } from '#/engine/sim';
+import type { Entry, Params } from '#/engine/sim';
 import { logicalClocks } from '..';
 import { findMissingLines, mergedLogSpec } from '../spec';
 import type { LogLine } from '../types';
@@ -23,20 +21,12 @@ const DESIGNS = [
   { params: { sort: 'number', counterRule: 'own' } },
   { params: { sort: 'number', counterRule: 'larger' } },
 ] as const;
-type DesignParams = (typeof DESIGNS)[number]['params'];
 const NODES = ['shop', 'payment', 'kitchen'];
 
-const runs = range(100).flatMap((seed) => {
-  const { session, runs: recorded } = playRandomly(foodShop, DESIGNS, seed);
-  return recorded.map((run, row) => ({
-    ...run,
-    params: DESIGNS[row]?.params as DesignParams,
-    nowUs: session.nowUs,
-  }));
-});
+const runs = playRuns(foodShop, DESIGNS, 100, []);
 
 /** Returns every line in the order of writing, with its place in the merged log and the lines that happened before it. */
-function readLines(trace: readonly Entry[], params: DesignParams) {
+function readLines(trace: readonly Entry[], params: Params) {
   const pasts = new Map<string | number | null, readonly number[]>();
   const written = trace.flatMap((entry) => {
     const { id, node, at, local } = entry;
@@ -61,7 +51,7 @@ function readLines(trace: readonly Entry[], params: DesignParams) {
 type Line = ReturnType<typeof readLines>[number];
 
 /** Returns what the raw trace says of each order. */
-function createOracle(trace: readonly Entry[], params: DesignParams) {
+function createOracle(trace: readonly Entry[], params: Params) {
   const lines = readLines(trace, params);
   const messages = traceMessages(trace);
   const isLamport = params.sort === 'number' && params.counterRule === 'larger';
@@ -195,16 +185,7 @@ describe('the judge of a merged log', () => {
   it('finds exactly the misplaced and missing lines that the spec finds if servers keep their whole logs', () => {
     const system = { ...foodShop, module: logicalClocks };
     for (const run of runs) {
-      const history: HistoryEvent[] = [];
-      const simulation = createEndlessSimulation(system, run.params, { trace: null, history });
-      for (const entry of run.trace) {
-        if (entry.type !== 'command') continue;
-        while (simulation.index < entry.event - 1) simulation.next();
-        expect(simulation.apply(entry.command, entry.at)).toBeNull();
-      }
-      while ((simulation.nextAt() ?? Infinity) <= run.nowUs) simulation.next();
-      const state = { view: simulation.view(), history, metrics: null };
-      const snapshot = createSnapshot(system.scenario, logicalClocks, mergedLogSpec, state, false);
+      const snapshot = replayRun(system, mergedLogSpec, run);
       const { misplacedLines } = mergedLogSpec.measure(snapshot) as { misplacedLines: LogLine[] };
       const missingLines = findMissingLines(snapshot);
       // The last order may still be under way.
@@ -220,27 +201,18 @@ describe('the judge of a merged log', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    const seen = new Set<string>();
-    const known = new Set<string>();
-    for (const run of runs) {
+    checkOutcomes(runs, ['own-lines', 'out-of-time'], (run) => {
       const oracle = createOracle(run.trace, run.params);
       let outOfTimeCount = 0;
-      for (const [outcome, text] of run.outcomes) {
+      return (outcome) => {
         const { tags, claims, endUs } = oracle.getOrder(outcome.id);
         if (tags.includes('out-of-time')) outOfTimeCount++;
         const { value } = foodShop.gauges.outOfTime?.read(outcome.moment.facts as LogFacts, 0) ?? {};
-        expect([outcome.status, outcome.listTags(), outcome.endUs, value]).toEqual([
-          tags[0],
-          tags,
-          endUs,
-          outOfTimeCount,
-        ]);
-        checkClaims(text, claims, seen);
-        expect(text.split('. ').length).toBeLessThanOrEqual(3);
-        for (const [pattern] of claims) known.add(pattern.source);
-      }
-    }
-    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
+        expect([outcome.endUs, value]).toEqual([endUs, outOfTimeCount]);
+        expect(run.outcomes.get(outcome)?.split('. ').length).toBeLessThanOrEqual(3);
+        return { tags, claims };
+      };
+    });
   });
 
   it('has a wrong order exactly if the log breaks happened-before, and never with Lamport clocks', () => {
@@ -256,10 +228,8 @@ describe('the judge of a merged log', () => {
 
 it('says that the skew exceeds the delay exactly where wall clocks list an effect first', () => {
   for (const [skew, delay] of cross(range(-400, 401, 50), range(40, 161, 20))) {
-    const { session, runs: recorded, waitGaps } = recordSession(foodShop, DESIGNS.slice(0, 1));
-    session.apply({ type: 'set', slider: 'skew', value: skew });
-    session.apply({ type: 'set', slider: 'delay', value: delay });
-    waitGaps(4);
+    const script = [set('skew', skew), set('delay', delay), 4];
+    const { session, runs: recorded } = playScript(foodShop, DESIGNS.slice(0, 1), script);
     const isWrong = recorded.flatMap(listFinalOutcomes).some(({ status }) => status === 'wrong');
     expect(foodShop.sliders.skew?.describeLimit?.(session.settings.values).isCrossed).toBe(isWrong);
   }

@@ -1,6 +1,6 @@
 /** Judges the merged log, order by order. An order is wrong if one of its lines is listed above a cause. */
 
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Params } from '#/engine/sim';
 import { compareLines } from '../merged-log';
@@ -32,8 +32,7 @@ export function createLogJudge(
   report: (outcome: Outcome<LogTag>) => void,
 ): RunningJudge<LogFacts> {
   const openOrders = new Map<string, Order>();
-  /** By the key of the message that carries each. */
-  const ordersInFlight = new Map<string, Order>();
+  const ledger = new Ledger(({ body }) => openOrders.get((body as Partial<Job>).call ?? ''));
   /** Of all lines so far, each server's that is listed last. */
   const lastByServer = new Map<string, WrittenLine>();
   /** The line that is listed last: of all lines, and of those from before the latest line's microsecond. */
@@ -92,31 +91,20 @@ export function createLogJudge(
     if (order.lines.length === SERVERS.length) endOrder(order, entry);
   }
 
-  function onMessage(entry: EntryOf<'sent' | 'delivered' | 'dropped'>): void {
-    const key = getMessageKey(entry);
-    const order =
-      entry.type === 'sent' ? openOrders.get((entry.body as unknown as Job).call) : ordersInFlight.get(key);
-    if (!order) throw new Error(`No open order has the message ${key}.`);
-    order.entries.push(entry);
-    if (entry.type === 'sent') ordersInFlight.set(key, order);
-    else ordersInFlight.delete(key);
-    if (entry.type !== 'dropped') return;
-    order.drop = entry;
-    endOrder(order, entry);
-  }
-
   return {
     onEntry(entry) {
       if (entry.type === 'invoked') {
-        openOrders.set(entry.op, { invoked: entry, lines: [], entries: [] });
+        openOrders.set(entry.op, { invoked: entry, lines: [], messages: [] });
         shownCalls = [...shownCalls, entry.op].slice(-SHOWN_ORDERS);
       }
       if (entry.type === 'persisted' && entry.key === 'log') onLine(entry);
-      if (
-        (entry.type === 'sent' || entry.type === 'delivered' || entry.type === 'dropped') &&
-        entry.kind === 'job'
-      )
-        onMessage(entry);
+      const message = ledger.read(entry);
+      const order = message?.subject;
+      if (order && entry.type === 'sent') order.messages.push(message);
+      if (order && entry.type === 'dropped') {
+        order.drop = entry;
+        endOrder(order, entry);
+      }
     },
     getFacts: () => facts,
   };

@@ -1,6 +1,7 @@
 /** What the judge of a merged log knows about one order. */
 
-import type { Entry, EntryOf, Micros, NodeId } from '#/engine/sim';
+import type { LoggedMessage } from '#/engine/running/ledger';
+import type { EntryOf, Micros, NodeId } from '#/engine/sim';
 import type { LogLine } from '../types';
 
 /** In the order of an order's steps. */
@@ -23,8 +24,7 @@ export interface Inversion {
 export interface Order {
   readonly invoked: EntryOf<'invoked'>;
   readonly lines: WrittenLine[];
-  /** The entries that send, deliver or drop it. */
-  readonly entries: Entry[];
+  readonly messages: LoggedMessage[];
   drop?: EntryOf<'dropped'>;
   /** Its first line that is listed above its own previous step. */
   aboveCause?: Inversion | undefined;

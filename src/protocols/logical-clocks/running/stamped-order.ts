@@ -1,7 +1,8 @@
 /** What the judge of backups knows about one order, and what follows from its timestamps. */
 
 import { max, pairs } from 'd3-array';
-import type { Entry, EntryOf, HybridTimestamp, Micros } from '#/engine/sim';
+import type { LoggedMessage } from '#/engine/running/ledger';
+import type { EntryOf, HybridTimestamp, Micros } from '#/engine/sim';
 import type { WrittenLine } from './order';
 
 export interface Step extends WrittenLine {
@@ -11,10 +12,9 @@ export interface Step extends WrittenLine {
 export interface StampedOrder {
   readonly invoked: EntryOf<'invoked'>;
   readonly steps: Step[];
-  /** The entries that send, deliver or drop it. */
-  readonly entries: Entry[];
-  /** The entries of the “ready” that brought Shop its latest timestamp. */
-  readonly ready: readonly Entry[];
+  readonly messages: LoggedMessage[];
+  /** The “ready” that brought Shop its latest timestamp. */
+  readonly ready: LoggedMessage | undefined;
   drop?: EntryOf<'dropped'>;
   /** The delivery that a server rejected. */
   rejection?: EntryOf<'delivered'>;
