@@ -1,5 +1,6 @@
 /** Explains an order, and a verdict of the monitor. */
 
+import { listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { Micros } from '#/engine/sim';
 import { formatCount, formatDuration } from '#/engine/text';
@@ -45,7 +46,7 @@ export function explainVerdict(
   if (truth === 'running' && misses === 0)
     return {
       text: 'Both servers were running, and the monitor counted no misses.',
-      entries: servers.flatMap((other) => other.question?.entries ?? []),
+      entries: listEntries(servers.flatMap((other) => other.question?.messages ?? [])),
       marks: [{ node: 'monitor', at, label: 'both alive', tone: 'ok' }],
     };
   const status = getVerdictStatus(server);
@@ -58,7 +59,7 @@ export function explainVerdict(
     : `${duration ? 'had been' : 'was'} ${TRUTH_TEXTS[truth]}${duration}`;
   return {
     text: `The monitor counted ${formatMisses(misses)} for ${id}, and ${verdict}. In fact, ${id} ${fact}.${describeMiss(server)}`,
-    entries: question?.entries ?? [],
+    entries: listEntries(question?.messages ?? []),
     marks: [
       {
         node: 'monitor',
@@ -80,7 +81,7 @@ function explainRejection({ servers, startUs }: OrderRecord): Explanation {
   const cause = areLate ? ' Their last answers were still on their way at the timeout.' : '';
   return {
     text: `The monitor counted ${counts}, so it rejected this order. In fact, ${truths}.${cause}`,
-    entries: servers.flatMap(({ miss }) => miss?.entries ?? []),
+    entries: listEntries(servers.flatMap(({ miss }) => miss?.messages ?? [])),
     marks: [{ node: 'monitor', at: startUs, label: 'rejects order', tone: 'failed' }],
   };
 }
@@ -97,7 +98,7 @@ function describeRouting({ servers, turn, comeback, isStuck }: OrderRecord, serv
 export function explainOrder(order: OrderRecord): Explanation {
   const { exchange, startUs, comeback, pausedUs, isStuck, taken } = order;
   if (!exchange) return explainRejection(order);
-  const { server, fate, entries } = exchange;
+  const { server, fate, messages } = exchange;
   const sentences = [describeRouting(order, server)];
   const marks: LaneMark[] = [];
   if (pausedUs !== null) {
@@ -117,5 +118,6 @@ export function explainOrder(order: OrderRecord): Explanation {
   }
   const flap = isStuck ? comeback : null;
   if (flap) marks.push({ node: 'monitor', at: flap.atUs, label: `uses ${server} again`, tone: 'ok' });
-  return { text: sentences.join(' '), entries: [...(flap?.question.entries ?? []), ...entries], marks };
+  const entries = listEntries([...(flap?.question.messages ?? []), ...messages]);
+  return { text: sentences.join(' '), entries, marks };
 }

@@ -1,6 +1,7 @@
 /** What the judge of a running shop keeps about servers, questions and orders. */
 
-import type { Entry, Micros } from '#/engine/sim';
+import type { LoggedMessage } from '#/engine/running/ledger';
+import type { Micros } from '#/engine/sim';
 
 /** Where a question, its answer or an order is, or how it ended. `paused` and `down` are about the server. */
 export type Fate = 'under way' | 'lost' | 'cut' | 'down' | 'paused' | 'arrived';
@@ -9,7 +10,7 @@ export type Fate = 'under way' | 'lost' | 'cut' | 'down' | 'paused' | 'arrived';
 export interface Exchange {
   readonly server: string;
   readonly sentUs: Micros;
-  readonly entries: Entry[];
+  readonly messages: LoggedMessage[];
   leg: 'question' | 'answer' | 'order';
   fate: Fate;
 }
@@ -26,7 +27,7 @@ export interface ServerRecord {
   readonly isFalseAlarm: boolean;
   readonly question: Exchange | null;
   /** The latest miss of the current silence, with the leg and fate that it had at its timeout. */
-  readonly miss: (Pick<Exchange, 'leg' | 'fate' | 'entries'> & { readonly atUs: Micros }) | null;
+  readonly miss: (Pick<Exchange, 'leg' | 'fate' | 'messages'> & { readonly atUs: Micros }) | null;
   /** The latest answer that ended a stop of its orders, and how many misses it erased. */
   readonly comeback: { readonly atUs: Micros; readonly misses: number; readonly question: Exchange } | null;
 }

@@ -1,7 +1,7 @@
 /** Judges a running shop: what becomes of each order, and whether the monitor's verdicts were true when it came. */
 
 import { greatest } from 'd3-array';
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros, Params } from '#/engine/sim';
 import { second } from '#/engine/units';
@@ -60,7 +60,7 @@ export function createShopJudge(
 ): RunningJudge<ShopFacts> {
   /** Questions by their server and ID, and orders by their ID. */
   const exchanges = new Map<string, Exchange>();
-  const underWay = new Map<string, Exchange>();
+  const ledger = new Ledger(getExchange);
   let orders: OrderRecord[] = [];
   let facts: ShopFacts = {
     servers: SERVERS.map((id) => ({
@@ -128,16 +128,23 @@ export function createShopJudge(
     });
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
+  /** A paused server answers in a later event, so only the ID joins an answer to its question. */
+  function getExchange({ kind, from, to, body, at }: EntryOf<'sent'>): Exchange {
+    const leg = kind as Exchange['leg'];
+    const server = leg === 'answer' ? from : to;
+    const key = leg === 'order' ? `order ${body}` : `${server} ${body}`;
+    const exchange = exchanges.get(key) ?? { server, sentUs: at, messages: [], leg, fate: 'under way' };
+    exchanges.set(key, exchange);
+    return exchange;
+  }
+
+  function onSent(message: LoggedMessage<Exchange>): void {
+    const { sent, subject: exchange } = message;
+    const { server } = exchange;
     const leg = sent.kind as Exchange['leg'];
-    const server = leg === 'answer' ? sent.from : sent.to;
-    const key = leg === 'order' ? `order ${sent.body}` : `${server} ${sent.body}`;
-    const exchange = exchanges.get(key) ?? { server, sentUs: sent.at, entries: [], leg, fate: 'under way' };
-    exchange.entries.push(sent);
+    exchange.messages.push(message);
     exchange.leg = leg;
     exchange.fate = 'under way';
-    exchanges.set(key, exchange);
-    underWay.set(getMessageKey(sent), exchange);
     if (leg === 'question') update(server, sent.at, { question: exchange });
     if (leg !== 'order') return;
     const order = orders.at(-1) as OrderRecord;
@@ -165,11 +172,10 @@ export function createShopJudge(
     }
   }
 
-  function onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {
-    const exchange = underWay.get(getMessageKey(end)) as Exchange;
-    underWay.delete(getMessageKey(end));
-    exchange.entries.push(end);
-    if (end.type === 'dropped') exchange.fate = DROP_FATES[end.reason];
+  function onMessage(message: LoggedMessage<Exchange>): void {
+    const { subject: exchange, end } = message;
+    if (!end) onSent(message);
+    else if (end.type === 'dropped') exchange.fate = DROP_FATES[end.reason];
     else receive(exchange, end.at);
   }
 
@@ -204,8 +210,8 @@ export function createShopJudge(
 
   return {
     onEntry(entry) {
-      if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onMessageEnd(entry);
+      const message = ledger.read(entry);
+      if (message) onMessage(message);
       else if (entry.type === 'invoked') onInvoked(entry);
       else if (entry.type === 'completed' && entry.outcome === 'failed')
         holdUp(orders.at(-1) as OrderRecord, 'error', entry.at);
