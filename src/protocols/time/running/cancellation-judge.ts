@@ -1,7 +1,7 @@
 /** Judges cancellations, order by order. One is wrong if it is saved with an earlier timestamp than its order. */
 
 import { asMessage } from '#/engine/contracts/selectors';
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros, Params } from '#/engine/sim';
 import { ms } from '#/engine/units';
@@ -51,10 +51,7 @@ export function createCancellationJudge(
   report: (outcome: Outcome<CancellationTag>) => void,
 ): RunningJudge<CancellationFacts> {
   const open = new Map<string, Cancellation>();
-  const messagesInFlight = new Map<
-    string,
-    { readonly sent: EntryOf<'sent'>; readonly owner: Cancellation }
-  >();
+  const ledger = new Ledger((sent) => open.get(getOrderId(getCall(sent))));
   let facts: CancellationFacts = { saveUs: null, status: null };
   let latestId = '';
 
@@ -72,23 +69,17 @@ export function createCancellationJudge(
     report({ id, node, startUs, endUs, status, listTags: () => tags, explain });
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
-    const owner = open.get(getOrderId(getCall(sent)));
-    if (!owner) return;
-    owner.entries.push(sent);
-    messagesInFlight.set(getMessageKey(sent), { sent, owner });
+  function onSent(owner: Cancellation, message: LoggedMessage): void {
+    const { sent } = message;
+    owner.messages.push(message);
     const { kind, body } = asMessage<OrderMessages>(sent);
     const [cell, save] = [kind === 'gossip' ? body.cells[''] : undefined, owner.saves.at(-1)];
     // A server sends its update in the event in which it stores the write.
     if (cell && save) save.stored = { at: sent.at, timestamp: cell.timestamp };
   }
 
-  function onEnded(entry: EntryOf<'delivered' | 'dropped'>): void {
-    const key = getMessageKey(entry);
-    const { owner } = messagesInFlight.get(key) ?? {};
-    messagesInFlight.delete(key);
-    owner?.entries.push(entry);
-    if (!owner || !open.has(owner.invoked.op)) return;
+  function onEnded(owner: Cancellation, entry: EntryOf<'delivered' | 'dropped'>): void {
+    if (!open.has(owner.invoked.op)) return;
     const isDropped = entry.type === 'dropped';
     if (entry.kind === 'gossip' && entry.to === 'B') {
       owner.isUpdateFirst = !isDropped && owner.saves.length === 1;
@@ -113,12 +104,13 @@ export function createCancellationJudge(
   return {
     onEntry(entry) {
       if (entry.type === 'invoked') {
-        open.set(entry.op, { invoked: entry, entries: [], saves: [], isUpdateFirst: false });
+        open.set(entry.op, { invoked: entry, messages: [], saves: [], isUpdateFirst: false });
         latestId = entry.op;
         facts = { ...facts, status: null };
       }
-      if (entry.type === 'sent') onSent(entry);
-      if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
+      const message = ledger.read(entry);
+      if (message?.subject && message.end) onEnded(message.subject, message.end);
+      else if (message?.subject) onSent(message.subject, message);
       if (entry.type === 'crashed') onCrash(entry);
     },
     getFacts: () => facts,

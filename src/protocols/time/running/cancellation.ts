@@ -1,6 +1,7 @@
 /** What the judge of cancellations knows about one order. */
 
-import { type Entry, type EntryOf, hybridClock, type Micros } from '#/engine/sim';
+import type { LoggedMessage } from '#/engine/running/ledger';
+import { type EntryOf, hybridClock, type Micros } from '#/engine/sim';
 import type { Timestamp } from '../types';
 
 interface Save {
@@ -14,7 +15,7 @@ type StoredSave = Required<Save>;
 
 export interface Cancellation {
   readonly invoked: EntryOf<'invoked'>;
-  readonly entries: Entry[];
+  readonly messages: LoggedMessage[];
   /** That of “ordered”, and then that of “cancelled”. */
   readonly saves: Save[];
   /** True if A's update reached B before “cancelled” did. */

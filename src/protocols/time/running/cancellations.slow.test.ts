@@ -1,9 +1,16 @@
 import { cross, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import { createSnapshot } from '#/engine/results/snapshot';
+import {
+  checkOutcomes,
+  type PlayedRun,
+  playRuns,
+  playScript,
+  set,
+} from '#/engine/running/conformance.fixture';
 import { createEndlessSimulation } from '#/engine/running/endless-run';
-import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
-import { type Claim, checkClaims, parseMs, traceMessages } from '#/engine/running/trace-oracle.fixture';
+import { listFinalOutcomes } from '#/engine/running/random-play.fixture';
+import { type Claim, parseMs, traceMessages } from '#/engine/running/trace-oracle.fixture';
 import type { Entry, HistoryEvent } from '#/engine/sim';
 import { ms } from '#/engine/units';
 import { clockStore } from '../clock-store';
@@ -18,24 +25,14 @@ const DESIGNS = [
   { params: { timestamps: 'oracle' } },
 ];
 
-function playAt(values: Record<string, number>) {
-  const recording = recordSession(cancellations, DESIGNS);
-  for (const [slider, value] of Object.entries(values))
-    recording.session.apply({ type: 'set', slider, value });
-  recording.waitGaps(3);
-  return recording;
-}
-
-const plays = [
-  ...[10, 25, 40].flatMap((error) => [playAt({ error }), playAt({ error, wait: 80, delay: 10 })]),
-  ...range(45).map((seed) => playRandomly(cancellations, DESIGNS, seed)),
-];
-const runs = plays.flatMap(({ session, runs: recorded }) =>
-  recorded.map((run, row) => ({
-    ...run,
-    params: DESIGNS[row]?.params ?? { timestamps: '' },
-    nowUs: session.nowUs,
-  })),
+const runs = playRuns(
+  cancellations,
+  DESIGNS,
+  45,
+  [10, 25, 40].flatMap((error) => [
+    [set('error', error), 3],
+    [set('error', error), set('wait', 80), set('delay', 10), 3],
+  ]),
 );
 
 const formatStamp = (cell: Cell | undefined) => {
@@ -166,10 +163,7 @@ function createOracle(trace: readonly Entry[]) {
 }
 
 /** Runs the protocol's own clients, which write at the moments at which Shop and Billing did. */
-function replayWithClients(
-  { trace, params, nowUs }: (typeof runs)[number],
-  untilUs = nowUs + cancellations.gapUs,
-) {
+function replayWithClients({ trace, params, nowUs }: PlayedRun, untilUs = nowUs + cancellations.gapUs) {
   const system = { ...cancellations, module: { ...clockStore, minimums: {} } };
   const history: HistoryEvent[] = [];
   const ownParams = { ...params, gossipUs: 0, timeoutUs: 120 * ms };
@@ -255,25 +249,22 @@ describe('the judge of cancellations', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    const seen = new Set<string>();
-    const known = new Set<string>();
-    for (const run of runs) {
+    checkOutcomes(runs, ['lucky', 'covered', 'only-ordered'], (run) => {
       const readOrder = createOracle(run.trace);
-      for (const [outcome, text] of run.outcomes) {
+      return (outcome) => {
         const { tags, claims, saveMs } = readOrder(outcome.id, outcome.endUs);
         const { value } = cancellations.gauges.save?.read(outcome.moment.facts as CancellationFacts, 0) ?? {};
-        expect([outcome.status, outcome.listTags(), value], text).toEqual([tags[0], tags, saveMs]);
-        checkClaims(text, claims, seen);
-        for (const [pattern] of claims) known.add(pattern.source);
-      }
-    }
-    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
+        expect(value, outcome.id).toBe(saveMs);
+        return { tags, claims };
+      };
+    });
   });
 });
 
 it('says that the clocks are beyond the wait exactly where a commit wait fails or is lucky', () => {
   for (const [error, wait] of cross(range(0, 51, 5), range(0, 101, 20))) {
-    const { session, runs: recorded } = playAt({ error, wait });
+    const script = [set('error', error), set('wait', wait), 3];
+    const { session, runs: recorded } = playScript(cancellations, DESIGNS, script);
     const tags = recorded
       .slice(1, 2)
       .flatMap(listFinalOutcomes)

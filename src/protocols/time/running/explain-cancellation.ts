@@ -1,5 +1,6 @@
 /** Explains which of an order's two writes wins, in at most three sentences. */
 
+import { listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { EntryOf, Params } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
@@ -45,7 +46,7 @@ function explainComparison(cancellation: Cancellation, comparison: Comparison, p
 }
 
 export function explainCancellation(cancellation: Cancellation, params: Params): Explanation {
-  const { entries, saves, failure, missedUpdate } = cancellation;
+  const { messages, saves, failure, missedUpdate } = cancellation;
   const comparison = compareSaves(cancellation);
   const isMissed = missedUpdate && !comparison?.isReversed;
   const marks = saves.flatMap(({ arrival, stored }, index): Explanation['marks'] => {
@@ -57,8 +58,8 @@ export function explainCancellation(cancellation: Cancellation, params: Params):
   });
   return {
     text: comparison ? explainComparison(cancellation, comparison, params) : explainFailure(cancellation),
-    entries: entries.filter(
-      (entry) => isMissed || !('kind' in entry && entry.kind === 'gossip' && entry.to === 'A'),
+    entries: listEntries(
+      messages.filter(({ sent }) => isMissed || sent.kind !== 'gossip' || sent.to !== 'A'),
     ),
     marks:
       failure?.type === 'crashed'

@@ -1,21 +1,15 @@
 /** Says why a write to the lamp ended as it did. Every fact is from its own messages, or from those of a write that it met. */
 
 import { asMessage } from '#/engine/contracts/selectors';
+import { type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
-import type { Entry, Micros } from '#/engine/sim';
+import type { Micros } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { second } from '#/engine/units';
 import { formatCell } from '../scenes/lamp';
 import { formatStamp } from '../timestamp';
 import type { TimeMessages } from '../types';
-import {
-  type Comparison,
-  getClockOffsetUs,
-  isOlder,
-  type LoggedMessage,
-  type LoggedWrite,
-  type StampedWrite,
-} from './write-log';
+import { type Comparison, getClockOffsetUs, isOlder, type LoggedWrite, type StampedWrite } from './write-log';
 
 type LaneMark = Explanation['marks'][number];
 
@@ -33,9 +27,6 @@ const formatOffset = (offsetUs: Micros): string =>
 
 const describeClock = (write: StampedWrite) =>
   `${getReplica(write)}’s clock was ${formatOffset(getClockOffsetUs(write))}`;
-
-const listEntries = (messages: readonly (LoggedMessage | undefined)[]): Entry[] =>
-  [...new Set(messages)].flatMap((message) => (message ? [message.sent, message.end ?? []].flat() : []));
 
 const markCopy = (node: string, at: Micros, write: StampedWrite): LaneMark => ({
   node,
@@ -91,18 +82,14 @@ function explainLoss(write: LoggedWrite, loser: StampedWrite, loss: Comparison):
     };
   // A clock's timestamp doesn't depend on the update, unless that is what brought the older write.
   const update = isCounted(winner) || message === loser.request ? winner.update : undefined;
+  const earlier = isDrawn(winner) ? [winner.request, update] : [];
   const ending =
     message === loser.request
       ? [{ ...harm, label: `${markStamp(loser).label}: loses` }]
       : [markStamp(loser), harm];
   return {
     text,
-    entries: listEntries([
-      ...(isDrawn(winner) ? [winner.request, update] : []),
-      loser.request,
-      loser.reply,
-      message,
-    ]),
+    entries: listEntries([...new Set([...earlier, loser.request, loser.reply, message])]),
     marks: [...(isDrawn(winner) ? [markStamp(winner)] : markCopies(write)), ...ending],
   };
 }
@@ -143,7 +130,12 @@ function explainSuccess(write: LoggedWrite, stamped: StampedWrite, arrival: Comp
   const kept = isReplaced || !stored ? stamped : stored;
   return {
     text: `${describeStamp(stamped, write.met)}${resend} ${describeArrival(arrival)}${aside}`,
-    entries: listEntries([stamped.request, stamped.reply, stamped.update, isDrawn ? message : undefined]),
+    entries: listEntries([
+      stamped.request,
+      stamped.reply,
+      stamped.update,
+      isDrawn && isResent ? message : undefined,
+    ]),
     marks: [
       ...markCopies(write),
       markStamp(stamped),

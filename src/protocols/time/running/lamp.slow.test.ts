@@ -1,23 +1,25 @@
 import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { createEndlessSimulation } from '#/engine/running/endless-run';
 import {
-  listFinalOutcomes,
-  playRandomly,
-  type RecordedRun,
-  recordSession,
-} from '#/engine/running/random-play.fixture';
-import type { Change } from '#/engine/running/session';
+  checkOutcomes,
+  cut,
+  heal,
+  listSeeds,
+  playScript,
+  REPAIR,
+  replayRun,
+  set,
+} from '#/engine/running/conformance.fixture';
+import { listFinalOutcomes, playRandomly, type RecordedRun } from '#/engine/running/random-play.fixture';
+import type { Script } from '#/engine/running/session';
 import {
   type Claim,
-  checkClaims,
   listOfCall,
   parseMs,
   type TracedMessage,
   traceMessages,
 } from '#/engine/running/trace-oracle.fixture';
 import { type Entry, extractOperations, type OperationRecord } from '#/engine/sim';
-import { judgeSimulation } from '../../judge-simulation.fixture';
 import type { ReplicaState } from '../replica';
 import type { Cell, Cells } from '../types';
 import { lamp } from './lamp';
@@ -28,25 +30,10 @@ const DESIGNS = [
   { params: { timestamps: 'counter', roundRobin: true } },
   { params: { timestamps: 'counter', roundRobin: false, checksVersions: true } },
 ];
-const SEEDS = range(150);
+const SEED_COUNT = 150;
 
-/** Makes some changes after a healthy start. A number waits for that many gaps. */
-function play(...steps: readonly (Change | number)[]) {
-  const recording = recordSession(lamp, DESIGNS);
-  for (const step of [6, ...steps]) {
-    if (typeof step === 'number') recording.waitGaps(step);
-    else recording.session.apply(step);
-  }
-  return recording;
-}
-
-const set = (slider: string, value: number): Change => ({ type: 'set', slider, value });
-const cut: Change = { type: 'cut', link: 'A-B' };
-const heal: Change = { type: 'heal', link: 'A-B' };
-
-/** Random play rarely sets a clock far back between two writes to B. */
-const clockSetBack = play(set('skew', 300), 2, set('skew', -300), 6, { type: 'repair' }, 12);
-const plays = [...SEEDS.map((seed) => playRandomly(lamp, DESIGNS, seed)), clockSetBack];
+/** Makes some changes after a healthy start. */
+const play = (...script: Script) => playScript(lamp, DESIGNS, [6, ...script]);
 
 const getOther = (node: string) => (node === 'A' ? 'B' : 'A');
 const getCell = ({ sent }: TracedMessage) => (sent.body as { cells?: Cells }).cells?.[''];
@@ -98,39 +85,39 @@ function readTrace(trace: readonly Entry[]) {
 type Oracle = ReturnType<typeof readTrace>;
 type Write = Oracle['writes'][number];
 
-const runs = plays.flatMap(({ runs: recorded }) =>
-  recorded.map((run) => ({ run, oracle: readTrace(run.trace) })),
+const plays = [
+  ...listSeeds(SEED_COUNT).map((seed) => playRandomly(lamp, DESIGNS, seed)),
+  // Random play rarely sets a clock far back between two writes to B.
+  play(set('skew', 300), 2, set('skew', -300), 6, REPAIR, 12),
+];
+const runs = plays.flatMap(({ session, runs: recorded }) =>
+  recorded.map((run, row) => ({
+    ...run,
+    row,
+    params: DESIGNS[row]?.params ?? {},
+    nowUs: session.nowUs,
+    wrongCount: session.runs[row]?.wrongCount,
+    oracle: readTrace(run.trace),
+  })),
 );
 
 describe('the judge of a lamp', () => {
   it('calls exactly those writes ignored that the spec finds lost in the whole history', () => {
-    const lossCounts = DESIGNS.map(({ params }, row) => {
-      const lossy = plays.filter(({ session, runs: recorded }, seed) => {
-        const run = recorded[row] as RecordedRun;
-        const simulation = createEndlessSimulation(lamp, params, { history: [] });
-        for (const entry of run.trace) {
-          if (entry.type !== 'command') continue;
-          simulation.run(entry.at);
-          simulation.apply(entry.command, entry.at);
-        }
-        simulation.run(session.nowUs);
-        const judgement = judgeSimulation(simulation, lamp.module, false);
-        const lost = judgement.getFacts(['discardVictims']).discardVictims as { id: string }[];
-        const wrong = listFinalOutcomes(run).filter(({ status }) => status === 'wrong');
-        expect(wrong.map(({ id }) => id).sort(), `seed ${seed}, row ${row}`).toEqual(
-          lost.map(({ id }) => id).sort(),
-        );
-        expect(session.runs[row]?.wrongCount).toBe(lost.length);
-        return lost.length > 0;
-      });
-      return lossy.length;
+    const spec = lamp.module.specs.lamp ?? expect.unreachable();
+    const lossy = runs.filter((run, index) => {
+      const lost = spec.measure(replayRun(lamp, spec, run)).discardVictims as { id: string }[];
+      const wrong = listFinalOutcomes(run).filter(({ status }) => status === 'wrong');
+      expect(wrong.map(({ id }) => id).sort(), `run ${index}`).toEqual(lost.map(({ id }) => id).sort());
+      expect(run.wrongCount).toBe(lost.length);
+      return lost.length > 0;
     });
-    expect(lossCounts.map((count) => count > SEEDS.length / 40)).toEqual([true, true, false]);
+    const lossCounts = DESIGNS.map((_, row) => lossy.filter((run) => run.row === row).length);
+    expect(lossCounts.map((count) => count > SEED_COUNT / 40)).toEqual([true, true, false]);
     expect(lossCounts[2]).toBe(0);
   });
 
   it('gives each write the status that the raw trace shows', () => {
-    for (const { run, oracle } of runs) {
+    for (const { oracle, ...run } of runs) {
       const expected = oracle.writes.flatMap(({ op, loss, arrival, update }) => {
         if (op.outcome === 'open') return [];
         if (op.outcome !== 'ok') return [[op.id, op.outcome === 'failed' ? 'error' : 'unknown']];
@@ -152,7 +139,7 @@ describe('the judge of a lamp', () => {
   });
 
   it('shows the numbers and words that the raw trace gives', () => {
-    for (const { run, oracle } of runs)
+    for (const { oracle, ...run } of runs)
       for (const { moment } of run.outcomes.keys()) {
         const { index } = moment.view;
         const facts = moment.facts as LampFacts;
@@ -339,18 +326,27 @@ function listClaims(oracle: Oracle, write: Write): Claim[] {
   ];
 }
 
-it('explains each write with only what the raw trace shows, at once and later', () => {
-  const seen = new Set<string>();
-  const known = new Set<string>();
-  for (const { run, oracle } of runs)
-    for (const [outcome, firstText] of run.outcomes) {
-      const claims = listClaims(oracle, oracle.writes.find(({ op }) => op.id === outcome.id) as Write);
-      for (const text of new Set([firstText, outcome.explain().text]))
-        checkClaims(text.replaceAll('Replica ', ''), claims, seen);
-      for (const [pattern] of claims) known.add(pattern.source);
-    }
-  expect([...known].filter((source) => !seen.has(source))).toEqual([]);
-});
+/** Returns a write's status and tags after some event. */
+function listTags({ op, cell, arrival, loss, met }: Write, event: number): string[] {
+  if (op.outcome !== 'ok') return [op.outcome === 'failed' ? 'error' : 'unknown'];
+  const isCounter = cell?.timestamp.isCounter;
+  if (loss && loss.event <= event)
+    return !isCounter && loss.kept?.timestamp.writer !== cell?.timestamp.writer
+      ? ['wrong', 'skew']
+      : ['wrong'];
+  if (!arrival || arrival.event > event) return ['unsynced'];
+  return isCounter && arrival.before?.call === met?.call ? ['right', 'counted'] : ['right'];
+}
+
+it('explains each write with only what the raw trace shows, at once and later', () =>
+  checkOutcomes(runs, ['skew', 'counted'], ({ oracle }) => ({ id, moment }) => {
+    const write = oracle.writes.find(({ op }) => op.id === id) as Write;
+    return {
+      tags: listTags(write, moment.view.index),
+      claims: listClaims(oracle, write),
+      normalize: (text) => text.replaceAll('Replica ', ''),
+    };
+  }));
 
 it.each([
   ['skew', 0],
@@ -369,7 +365,7 @@ it.each([
 
 describe('a lamp', () => {
   it('shows no green write after skew and then a cut, because the replicas disagree', () => {
-    const { session } = play(set('skew', -300), 6, cut, 24);
+    const { session } = play(set('skew', -300), 6, cut('A-B'), 24);
     for (const run of session.runs) {
       const facts = run.getMoment().facts as LampFacts;
       expect(new Set(run.outcomes.map(({ status }) => status))).toEqual(new Set(['unsynced']));
@@ -385,7 +381,7 @@ describe('a lamp', () => {
   });
 
   it('turns a write red that is ignored only after the link has healed', () => {
-    const { runs: recorded } = play(cut, 5, heal, 6);
+    const { runs: recorded } = play(cut('A-B'), 5, heal('A-B'), 6);
     const outcomes = [...(recorded[1] as RecordedRun).outcomes.keys()];
     const ignored = outcomes.find(({ status }) => status === 'wrong');
     expect(outcomes.filter(({ id }) => id === ignored?.id).map(({ status }) => status)).toEqual([

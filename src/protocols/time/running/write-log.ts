@@ -1,18 +1,12 @@
 /** Follows each write of a run that keeps running, from its request to the other replica. It forgets old writes. */
 
 import { asMessage } from '#/engine/contracts/selectors';
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros, Outcome } from '#/engine/sim';
 import { second } from '#/engine/units';
 import { isSupersededBy } from '../timestamp';
 import type { Cell, Cells, TimeMessages } from '../types';
-
-export interface LoggedMessage {
-  readonly sent: EntryOf<'sent'>;
-  /** Null while it is under way. */
-  end: EntryOf<'delivered' | 'dropped'> | null;
-}
 
 /** A write that a replica has given a timestamp. It refers to no other write, so that no chain of them stays in memory. */
 export interface StampedWrite {
@@ -58,19 +52,29 @@ const KEPT_US = second;
 /** Compares by the order in which the only client sent them. */
 export const isOlder = (a: StampedWrite, b: StampedWrite): boolean => a.request.sent.id < b.request.sent.id;
 
+function getCell(sent: EntryOf<'sent'>): Cell | undefined {
+  const { body } = asMessage<TimeMessages>(sent);
+  return 'cells' in body ? (body.cells as Cells)[''] : undefined;
+}
+
+const getCall = (sent: EntryOf<'sent'>): string =>
+  getCell(sent)?.call ?? (sent.body as { call: string }).call;
+
 export class WriteLog {
   /** A new object after each change. */
   copies: Copies = {};
   private readonly writes = new Map<string, LoggedWrite>();
-  private readonly underWay = new Map<string, { message: LoggedMessage; write: LoggedWrite }>();
+  /** A message names its write only by its call, or each write would keep the one before it in memory. */
+  private readonly ledger = new Ledger(getCall);
 
   /** @param onChange Is called when more is known of a write. */
   constructor(private readonly onChange: (write: LoggedWrite) => void) {}
 
   add(entry: Entry): void {
-    if (entry.type === 'invoked') this.addWrite(entry);
-    else if (entry.type === 'sent') this.addSent(entry);
-    else if (entry.type === 'delivered' || entry.type === 'dropped') this.addEnd(entry);
+    const message = this.ledger.read(entry);
+    if (message?.end) this.addEnd(message, message.end);
+    else if (message) this.addSent(message);
+    else if (entry.type === 'invoked') this.addWrite(entry);
     else if (entry.type === 'completed') {
       const write = this.getWrite(entry.op);
       write.completion = entry;
@@ -94,12 +98,10 @@ export class WriteLog {
     this.onChange(write);
   }
 
-  private addSent(sent: EntryOf<'sent'>): void {
-    const { body } = asMessage<TimeMessages>(sent);
-    const cell = 'cells' in body ? (body.cells as Cells)[''] : undefined;
-    const write = this.getWrite(cell?.call ?? (body as { call: string }).call);
-    const message: LoggedMessage = { sent, end: null };
-    this.underWay.set(getMessageKey(sent), { message, write });
+  private addSent(message: LoggedMessage<string>): void {
+    const { sent } = message;
+    const cell = getCell(sent);
+    const write = this.getWrite(message.subject);
     write.lastSentUs = sent.at;
     if (sent.kind === 'write') write.request = message;
     else if (!cell) write.reply = message;
@@ -110,13 +112,8 @@ export class WriteLog {
     }
   }
 
-  private addEnd(end: EntryOf<'delivered' | 'dropped'>): void {
-    const key = getMessageKey(end);
-    const found = this.underWay.get(key);
-    if (!found) throw new Error(`The message ${key} was never sent.`);
-    const { message, write } = found;
-    this.underWay.delete(key);
-    message.end = end;
+  private addEnd(message: LoggedMessage<string>, end: EntryOf<'delivered' | 'dropped'>): void {
+    const write = this.getWrite(message.subject);
     if (end.type === 'delivered' && end.kind === 'write') write.met = this.copies[end.to];
     if (end.type === 'delivered' && end.kind === 'gossip' && write.stamped) {
       const comparison = this.compare(write.stamped, message, end);
