@@ -1,8 +1,29 @@
 import { definePlayground } from '#/course/author';
 import { backups, MAX_OFFSET_US } from '#/protocols/logical-clocks/running/backups';
 
+const broken = {
+  type: 'count',
+  status: 'wrong',
+  label: 'orders broken in a backup',
+  singular: 'order broken in a backup',
+} as const;
+const neverPaid = {
+  type: 'count',
+  status: 'error',
+  label: 'orders never paid',
+  singular: 'order never paid',
+} as const;
+const neverBaked = {
+  type: 'count',
+  status: 'unknown',
+  label: 'orders paid, not baked',
+  singular: 'order paid, not baked',
+} as const;
+
 export default definePlayground({
   system: backups,
+  intro:
+    'Shop, Payment and Kitchen each stamp their step of an order, and a backup has all steps up to some timestamp.',
   rows: [
     {
       id: 'wall',
@@ -12,51 +33,91 @@ export default definePlayground({
     },
     {
       id: 'hybrid',
-      label: 'Hybrid',
+      label: 'Hybrid clock',
       rule: 'Each server uses the latest time that it knows, and a counter.',
       params: { timestamps: 'hybrid' },
     },
     {
       id: 'limit',
-      label: 'With limit',
-      rule: 'Hybrid, but a server rejects timestamps over 200 ms ahead of its clock.',
+      label: 'Hybrid with a limit',
+      rule: 'A server also rejects any timestamp that is over 200 ms ahead of its clock.',
       params: { timestamps: 'hybrid', maxOffsetUs: MAX_OFFSET_US },
     },
   ],
   sliders: ['skew', 'delay'],
-  meters: [
-    { type: 'count', status: 'wrong', label: 'broken' },
-    { type: 'gauge', gauge: 'error', label: 'time error' },
-    { type: 'gauge', gauge: 'rejected', label: 'rejected' },
-  ],
+  meters: [broken, { type: 'gauge', gauge: 'error', label: 'timestamp error' }, neverBaked],
   steps: [
     {
-      id: 'order-from-the-future',
-      text: 'In “Hybrid”, make Shop stamp an order with a time in the future.',
-      hint: 'Set “Payment’s clock” to +400 ms. Kitchen’s “ready” then carries that time to Shop.',
-      conclusion: 'Messages spread a fast clock’s time, even back to Shop.',
-      needs: [{ row: 'hybrid', tag: 'future-order' }],
-      solution: [{ type: 'set', slider: 'skew', value: 400 }],
+      id: 'fast-clock-free-pizza',
+      guess: {
+        facts:
+          'Shop stamps “ordered”, Payment “paid”, and Kitchen “baked”. Every message takes 40 ms. Suppose that Payment’s clock is 100 ms fast.',
+        question: 'What can go wrong in a backup with “Wall clock”?',
+        options: ['Paid, not ordered', 'Baked, not paid', 'Nothing'],
+        answer: 1,
+      },
+      rows: ['wall', 'hybrid'],
+      meters: [broken],
+      controls: [{ type: 'slider', slider: 'skew' }],
+      text: 'Make Payment’s clock a little fast, and watch the backups.',
+      hint: 'Drag “Payment’s clock” to the right, to 100 ms fast.',
+      range: { slider: 'skew', min: 50 },
+      count: 2,
+      needs: [{ row: 'wall', tag: 'wrong' }],
+      solution: [{ type: 'set', slider: 'skew', value: 100 }],
+      conclusion:
+        'Every pizza is unpaid in some backup, because the clock’s error exceeds the message’s delay. “Hybrid clock” breaks none, because Kitchen takes over Payment’s time: a backup that lacks “paid” also lacks “baked”.',
     },
     {
-      id: 'hide-a-wrong-clock',
-      text: 'Make Payment’s clock 100 ms wrong, but keep an order fine in “Wall clock”.',
-      hint: 'Set “Delay” to 120 ms, and “Payment’s clock” to −100 ms. The error must stay below the delay.',
-      conclusion: 'The clock is still wrong. Only the slow network hides it.',
-      needs: [{ row: 'wall', tag: 'hidden-error' }],
-      solution: [
-        { type: 'set', slider: 'delay', value: 120 },
-        1,
-        { type: 'set', slider: 'skew', value: -100 },
+      id: 'order-from-the-future',
+      guess: {
+        facts:
+          'Suppose that Payment’s clock is 400 ms fast. Payment sends only to Kitchen, and Kitchen tells Shop “ready”. An order starts every 200 ms.',
+        question: 'With “Hybrid clock”, which servers give timestamps from the future?',
+        options: ['Only Payment', 'Payment and Kitchen', 'All three'],
+        answer: 2,
+      },
+      rows: ['wall', 'hybrid'],
+      meters: [
+        broken,
+        {
+          type: 'gauge',
+          gauge: 'future',
+          label: 'future timestamps at Shop',
+          singular: 'future timestamp at Shop',
+        },
       ],
+      controls: [{ type: 'slider', slider: 'skew' }],
+      text: 'Make Payment’s clock 400 ms fast, and watch “ordered”.',
+      hint: 'Drag “Payment’s clock” all the way to the right.',
+      range: { slider: 'skew', min: 300 },
+      count: 2,
+      needs: [{ row: 'hybrid', tag: 'future-order' }],
+      solution: [{ type: 'set', slider: 'skew', value: 400 }],
+      conclusion:
+        'Even Shop now stamps in the future, because Kitchen’s “ready” passes Payment’s time on. With “Hybrid clock”, a backup stays consistent, and lacks the latest orders.',
     },
     {
       id: 'reject-the-true-time',
-      text: 'Make “With limit” reject a timestamp that is exactly right.',
-      hint: 'Set “Payment’s clock” to −400 ms. A server can compare a timestamp only with its own clock.',
-      conclusion: 'No backup breaks, but one slow clock stops good orders.',
+      rows: ['hybrid', 'limit'],
+      meters: [neverPaid, neverBaked],
+      controls: [
+        { type: 'slider', slider: 'skew' },
+        { type: 'slider', slider: 'delay' },
+      ],
+      text: 'A limit keeps a fast clock’s time from spreading. Make “Hybrid with a limit” reject a timestamp that is exactly right.',
+      hint: 'A server can compare a timestamp only with its own clock. Make Payment’s clock 400 ms slow.',
       needs: [{ row: 'limit', tag: 'true-time-rejected' }],
+      misses: [
+        {
+          row: 'limit',
+          tag: 'unknown',
+          text: 'Kitchen rejected a timestamp that really was too far ahead. When would a right timestamp look like that?',
+        },
+      ],
       solution: [{ type: 'set', slider: 'skew', value: -400 }],
+      conclusion:
+        'Payment rejects the true time, because its own clock is slow. The limit stops orders until you repair that clock. In return, no clock can pull the others far ahead. Both designs keep every backup consistent.',
     },
   ],
 });

@@ -1,67 +1,128 @@
 import { definePlayground } from '#/course/author';
 import { LONG_LIMIT, monitoredShop, SHORT_LIMIT } from '#/protocols/failure-detector/running/monitored-shop';
 
+const falseAlarms = {
+  type: 'gauge',
+  gauge: 'falseAlarms',
+  label: 'false alarms',
+  singular: 'false alarm',
+} as const;
+const stuck = {
+  type: 'count',
+  status: 'unknown',
+  clients: 'Orders',
+  label: 'orders stuck',
+  singular: 'order stuck',
+} as const;
+const unreported = { type: 'gauge', gauge: 'unreported', label: 'of unreported downtime' } as const;
+const crash = [{ type: 'crash', node: 'B' }] as const;
+
 export default definePlayground({
   system: monitoredShop,
+  intro:
+    'A monitor keeps asking servers A and B whether they are alive, and gives them pizza orders in turn.',
   rows: [
     {
       id: 'short',
-      label: 'Hasty',
+      label: 'Short limit',
       rule: 'After 2 misses in a row, a server is called dead, and gets no orders.',
       params: { limit: SHORT_LIMIT, readinessLimit: SHORT_LIMIT },
     },
     {
       id: 'long',
-      label: 'Patient',
+      label: 'Long limit',
       rule: 'After 10 misses in a row, a server is called dead, and gets no orders.',
       params: { limit: LONG_LIMIT, readinessLimit: LONG_LIMIT },
     },
     {
       id: 'both',
       label: 'Two limits',
-      rule: 'After 2 misses in a row, a server gets no orders. After 10, it is “dead”.',
+      rule: '2 misses in a row stop a server’s orders. After 10, it is called dead.',
       params: { limit: LONG_LIMIT, readinessLimit: SHORT_LIMIT },
     },
   ],
   sliders: ['pause', 'delay'],
-  meters: [
-    { type: 'gauge', label: 'false alarms', gauge: 'falseAlarms' },
-    { type: 'gauge', label: 'stuck or rejected', gauge: 'heldUp' },
-    { type: 'gauge', label: 'crash unreported', gauge: 'unreported' },
-  ],
+  meters: [falseAlarms, stuck, unreported],
   steps: [
     {
-      id: 'dead-server-works',
-      text: 'Make a server take an order while “Hasty” calls it dead.',
-      hint: 'Set “B’s pauses” to 3 s. An order that arrives during a pause waits there.',
-      conclusion: '“Dead” is only the monitor’s note. It doesn’t stop the server from working.',
-      needs: [{ row: 'short', tag: 'taken-while-dead' }],
-      solution: [{ type: 'set', slider: 'pause', value: 3000 }],
-    },
-    {
-      id: 'trusted-too-soon',
-      text: 'Make “Two limits” trust a server again too soon, so an order gets stuck.',
-      hint: 'Cut B’s link until its orders stop. Heal it, and cut it again as soon as B is “alive”.',
-      conclusion: 'One answer erases all misses, but it doesn’t prove that the trouble is over.',
-      needs: [{ row: 'both', tag: 'flap' }],
-      solution: [
-        { type: 'cut', link: 'monitor-B' },
-        4,
-        { type: 'heal', link: 'monitor-B' },
-        3,
-        { type: 'cut', link: 'monitor-B' },
-      ],
-    },
-    {
-      id: 'no-server-left',
-      text: 'With delay alone, make “Two limits” reject an order that “Patient” delivers.',
-      hint: 'Set “Delay” to 280 ms. Both servers’ answers then miss the timeout, but orders still arrive.',
-      conclusion: 'No server is called dead yet, but stopping orders early can skip even the last one.',
+      id: 'who-pays-for-a-pause',
+      guess: {
+        facts:
+          'The monitor asks twice per second, and B gets one order per second. Suppose that B keeps pausing for 3 s, and does nothing meanwhile.',
+        question: 'Which limit avoids both false alarms and stuck orders?',
+        options: ['The short limit', 'The long limit', 'Neither'],
+        answer: 2,
+      },
+      rows: ['short', 'long'],
+      meters: [falseAlarms, stuck],
+      controls: [{ type: 'slider', slider: 'pause' }],
+      text: 'Give B pauses of 3 s, and watch a pause to its end.',
+      hint: 'Set “B’s pauses” to 3 s, which is between the two limits.',
+      range: { slider: 'pause', min: 3000, max: 4500 },
       needs: [
-        { row: 'both', tag: 'rejected-without-verdict' },
-        { row: 'long', tag: 'right', isSameRequest: true },
+        { row: 'long', tag: 'taken-late' },
+        { row: 'short', tag: 'right', isSameRequest: true },
       ],
-      solution: [{ type: 'set', slider: 'delay', value: 280 }],
+      solution: [{ type: 'set', slider: 'pause', value: 3000 }],
+      conclusion:
+        '“Short limit” raises a false alarm in every pause. “Long limit” raises none in a pause of this length, but more orders get stuck, because it keeps sending them to B.',
+    },
+    {
+      id: 'stop-soon-report-late',
+      guess: {
+        facts:
+          'Now B really crashes. The monitor still asks twice per second, and B’s turn for an order comes once per second.',
+        question: 'How many orders get stuck before “Two limits” calls B dead?',
+        options: ['At most 1', '2 or 3', '4 or 5'],
+        answer: 0,
+      },
+      meters: [stuck, unreported],
+      controls: [{ type: 'fault', label: 'Crash B', repairLabel: 'Restart B', changes: crash }],
+      text: 'Crash B, and wait until every monitor has called it dead.',
+      hint: 'Crash B, and leave it down for 10 misses.',
+      needs: [
+        { row: 'both', tag: 'right' },
+        { row: 'long', tag: 'unknown', isSameRequest: true },
+        { row: 'both', tag: 'crash-reported' },
+      ],
+      solution: crash,
+      conclusion:
+        '“Two limits” leaves as few orders stuck as “Short limit”, because it stops them just as soon. The price of tolerating pauses remains: like “Long limit”, it reports a crash only after about 5 s.',
+    },
+    {
+      id: 'dead-server-works',
+      rows: ['short', 'both'],
+      meters: [falseAlarms],
+      controls: [
+        { type: 'slider', slider: 'delay' },
+        { type: 'slider', slider: 'pause' },
+        { type: 'links' },
+        { type: 'nodes' },
+      ],
+      text: '“Two limits” sends a silent server no orders. Make a server take an order anyway, while “Two limits” calls it dead.',
+      hint: 'An order that arrives early in a pause waits there. Set “B’s pauses” to 6 s.',
+      needs: [{ row: 'both', tag: 'taken-while-dead' }],
+      misses: [
+        {
+          row: 'both',
+          tag: 'error',
+          text: 'Both servers miss their answers, so the monitor rejects all orders. An order must reach its server first.',
+        },
+        {
+          row: 'both',
+          tag: 'crash-reported',
+          text: 'That server really is dead, and keeps no order. Which fault only makes an order wait?',
+        },
+        {
+          row: 'short',
+          tag: 'taken-while-dead',
+          text: 'That fooled only “Short limit”. “Two limits” waits for 10 misses.',
+        },
+      ],
+      // The pause that is under way counts, because it follows the slider.
+      solution: [1, { type: 'set', slider: 'pause', value: 6000 }],
+      conclusion:
+        'B woke up and went on working: “dead” is only the monitor’s note. “Two limits” tolerates pauses that fool “Short limit”, and no limit covers every pause. So fence a server before you replace it.',
     },
   ],
 });

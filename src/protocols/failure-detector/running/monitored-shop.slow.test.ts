@@ -56,12 +56,8 @@ describe('the judge of a monitored shop', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    checkOutcomes(runs, ['taken-while-dead', 'flap', 'rejected-without-verdict'], (run) => {
+    checkOutcomes(runs, ['taken-late', 'taken-while-dead', 'crash-reported'], (run) => {
       const oracle = readShop(run.trace, run.params as (typeof DESIGNS)[number]['params']);
-      const heldUp = listFinalOutcomes(run).filter(
-        ({ status }) => status === 'unknown' || status === 'error',
-      );
-      expect(readGauge('heldUp', run)).toBe(heldUp.length);
       expect(readGauge('unreported', run)).toBe(Math.round(oracle.sumUnreportedUs() / (second / 10)) / 10);
       return ({ id, node }) => {
         const { status = '', tags, claims } = oracle.readOutcome(id, node ?? '');

@@ -133,11 +133,11 @@ export const monitoredShop: RunningSystem<ShopFacts, ShopTag> = {
     { label: 'Orders', nodes: ['monitor'] },
   ],
   statusNames: {
-    right: 'fine',
+    right: 'right or on time',
     wrong: 'false “dead”',
-    unsynced: 'outdated',
-    unknown: 'stuck',
-    error: 'rejected',
+    unsynced: 'verdict outdated',
+    unknown: 'order stuck',
+    error: 'order rejected',
   },
   gapUs: INTERVAL_US,
   recentCount: 4,
@@ -145,9 +145,7 @@ export const monitoredShop: RunningSystem<ShopFacts, ShopTag> = {
   actions: {},
   gauges: {
     falseAlarms: { isTotal: true, read: ({ falseAlarmCount }) => toReading(falseAlarmCount, 'failed') },
-    heldUp: { isTotal: true, read: ({ heldUpCount }) => toReading(heldUpCount, 'waiting') },
     unreported: {
-      isTotal: true,
       read(facts, nowUs) {
         const seconds = Math.round(getUnreportedUs(facts, nowUs) / (100 * ms)) / 10;
         return toReading(seconds, 'waiting', `${seconds} s`);
@@ -168,7 +166,7 @@ export const monitoredShop: RunningSystem<ShopFacts, ShopTag> = {
     },
     // At each step, an answer beats its timeout or comes after the next question, and an order arrives in time.
     delay: {
-      label: 'Delay',
+      label: 'Message delay',
       min: 80,
       max: 380,
       step: 100,

@@ -23,21 +23,22 @@ const DROP_FATES: Readonly<Record<EntryOf<'dropped'>['reason'], Fate>> = {
 };
 
 /**
- * `taken-while-dead`: a server took the order while it was called dead. `flap`: see `FLAP_US`.
- * `rejected-without-verdict`: no server was called dead.
+ * Of an order: `taken-late`: it got stuck, and its server took it in the end. `taken-while-dead`: its server took it
+ * while it was called dead.
+ * Of the verdicts: `crash-reported`: a server was down, and called dead.
  */
-export type ShopTag = Status | 'taken-while-dead' | 'flap' | 'rejected-without-verdict';
+export type ShopTag = Status | 'taken-late' | 'taken-while-dead' | 'crash-reported';
 
 export interface ShopFacts {
   readonly servers: readonly ServerRecord[];
   readonly falseAlarmCount: number;
-  /** Orders that got stuck or were rejected. */
-  readonly heldUpCount: number;
-  /** The time up to `atUs` in which some server was down, but not called dead. */
+  /** The time from the latest crash up to `atUs` in which some server was down, but not called dead. */
   readonly unreported: { readonly totalUs: Micros; readonly atUs: Micros };
 }
 
 export const isUnreported = ({ truth, isCalledDead }: ServerRecord) => truth === 'crashed' && !isCalledDead;
+
+const isReported = ({ truth, isCalledDead }: ServerRecord) => truth === 'crashed' && isCalledDead;
 
 export const getUnreportedUs = ({ servers, unreported }: ShopFacts, nowUs: Micros): Micros =>
   unreported.totalUs + (servers.some(isUnreported) ? nowUs - unreported.atUs : 0);
@@ -48,10 +49,9 @@ const rankNews = (server: ServerRecord): number =>
   Number(server.misses > 0) * 2 +
   Number(server.truth !== 'running');
 
-function listOrderTags({ servers, exchange, comeback, isStuck, taken }: OrderRecord): ShopTag[] {
-  if (!exchange) return servers.some(({ isCalledDead }) => isCalledDead) ? [] : ['rejected-without-verdict'];
-  const tags: ShopTag[] = taken?.isCalledDead ? ['taken-while-dead'] : [];
-  return isStuck && comeback ? [...tags, 'flap'] : tags;
+function listOrderTags({ isStuck, taken }: OrderRecord): ShopTag[] {
+  const tags: ShopTag[] = isStuck && taken ? ['taken-late'] : [];
+  return taken?.isCalledDead ? [...tags, 'taken-while-dead'] : tags;
 }
 
 export function createShopJudge(
@@ -75,7 +75,6 @@ export function createShopJudge(
       comeback: null,
     })),
     falseAlarmCount: 0,
-    heldUpCount: 0,
     unreported: { totalUs: 0, atUs: 0 },
   };
 
@@ -93,11 +92,6 @@ export function createShopJudge(
     const { id, startUs } = order;
     const listTags = () => [status, ...listOrderTags(order)];
     report({ id, node: 'monitor', startUs, endUs, status, listTags, explain: () => explainOrder(order) });
-  }
-
-  function holdUp(order: OrderRecord, status: Status, atUs: Micros): void {
-    facts = { ...facts, heldUpCount: facts.heldUpCount + 1 };
-    reportOrder(order, status, atUs);
   }
 
   function onInvoked({ op: id, value, at }: EntryOf<'invoked'>): void {
@@ -123,7 +117,7 @@ export function createShopJudge(
       startUs: at,
       endUs: at,
       status,
-      listTags: () => [status],
+      listTags: () => (servers.some(isReported) ? [status, 'crash-reported'] : [status]),
       explain: () => explainVerdict(server, servers, at),
     });
   }
@@ -183,6 +177,7 @@ export function createShopJudge(
     const { id, truth: previous, isFalseAlarm } = getServer(node);
     if (truth === previous) return;
     update(id, at, { truth, sinceUs: at, isFalseAlarm: isFalseAlarm && truth !== 'crashed' });
+    if (truth === 'crashed') facts = { ...facts, unreported: { totalUs: 0, atUs: at } };
     for (const exchange of exchanges.values()) {
       if (exchange.server !== id || exchange.fate !== 'paused') continue;
       if (truth === 'crashed') exchange.fate = 'down';
@@ -201,7 +196,7 @@ export function createShopJudge(
     const order = orders.at(-1);
     if (name === ORDER_TIMER && order && !order.taken) {
       order.isStuck = true;
-      holdUp(order, 'unknown', at);
+      reportOrder(order, 'unknown', at);
     }
     const server = facts.servers.find(({ id }) => name === `wait for ${id}`);
     if (server?.question)
@@ -214,7 +209,7 @@ export function createShopJudge(
       if (message) onMessage(message);
       else if (entry.type === 'invoked') onInvoked(entry);
       else if (entry.type === 'completed' && entry.outcome === 'failed')
-        holdUp(orders.at(-1) as OrderRecord, 'error', entry.at);
+        reportOrder(orders.at(-1) as OrderRecord, 'error', entry.at);
       else if (entry.type === 'timer fired') onTimer(entry.name, entry.at);
       else if (entry.type === 'persisted' && entry.append)
         onVerdict(entry.value as unknown as PeerVerdict, entry.at);

@@ -100,9 +100,8 @@ export function readShop(trace: readonly Entry[], limits: { limit: number; readi
     const isTakenDead = takenUs < Infinity && isCalledDead(server, takenUs);
     const status = order ? (['right', 'unknown'] as const)[Number(isStuck)] : 'error';
     const tags = Object.entries({
+      'taken-late': isStuck && takenUs < Infinity,
       'taken-while-dead': isTakenDead,
-      flap: order && isStuck && comeback,
-      'rejected-without-verdict': !order && !SERVERS.some((id) => isCalledDead(id, now.at)),
     }).flatMap(([tag, applies]) => (applies ? tag : []));
     const isStopped = (id: string) => getMisses(id, now.at) >= limits.readinessLimit;
     expect(order ? !isStopped(server) : SERVERS.every(isStopped)).toBe(true);
@@ -198,13 +197,16 @@ export function readShop(trace: readonly Entry[], limits: { limit: number; readi
       const statuses = SERVERS.map((server) => getVerdictStatus(server, now));
       return {
         status: ['wrong', 'unsynced', 'right'].find((other) => statuses.includes(other)),
-        tags: [],
+        tags: SERVERS.some((server) => getTruth(server, now) === 'down' && isCalledDead(server, now.at))
+          ? ['crash-reported']
+          : [],
         claims,
       };
     },
-    /** The time up to the last entry in which a server was down, but not called dead. */
+    /** The time from the last crash to the last entry in which a server was down, but not called dead. */
     sumUnreportedUs: () =>
-      trace.reduce((sum, entry, i) => {
+      trace.reduce((total, entry, i) => {
+        const sum = entry.type === 'crashed' ? 0 : total;
         const us = (trace[i + 1]?.at ?? entry.at) - entry.at;
         const isUnreported = (id: string) => getTruth(id, entry) === 'down' && !isCalledDead(id, entry.at);
         return us > 0 && SERVERS.some(isUnreported) ? sum + us : sum;

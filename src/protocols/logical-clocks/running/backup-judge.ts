@@ -3,28 +3,25 @@
 import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Params } from '#/engine/sim';
-import { ms } from '#/engine/units';
 import { maxClock } from '../../time/timestamp';
 import { ZERO_TIME } from '../timestamps';
 import type { Job, Timestamped } from '../types';
 import { explainBackup } from './explain-backup';
 import { SERVERS } from './order';
-import { findOrphan, getErrorUs, listLeftOut, type StampedOrder, type Step } from './stamped-order';
+import { findOrphan, listLeftOut, type StampedOrder, type Step } from './stamped-order';
 
 /**
- * `hidden-error`: it is right, although a timestamp is at least 100 ms from the true time.
  * `future-order`: Shop stamped it with a time that hadn't come yet.
  * `true-time-rejected`: a server rejected a timestamp that was exactly the true time.
  */
-export type BackupTag = Status | 'hidden-error' | 'future-order' | 'true-time-rejected';
+export type BackupTag = Status | 'future-order' | 'true-time-rejected';
 
 export interface BackupFacts {
   /** The order that ended last. */
   readonly order: StampedOrder | null;
-  readonly rejectedCount: number;
+  /** How many orders have ended with the tag `future-order`. */
+  readonly futureCount: number;
 }
-
-const LARGE_ERROR_US = 100 * ms;
 
 const getTime = (message: LoggedMessage | undefined) =>
   (message?.sent.body as Timestamped | undefined)?.time ?? ZERO_TIME;
@@ -40,7 +37,6 @@ function listTags(order: StampedOrder, status: Status): BackupTag[] {
   const { steps, rejection } = order;
   const [first, last] = [steps[0] as Step, steps.at(-1) as Step];
   const tags: BackupTag[] = [status];
-  if (status === 'right' && getErrorUs(order) >= LARGE_ERROR_US) tags.push('hidden-error');
   if (first.time.l > first.at) tags.push('future-order');
   if (rejection && last.time.l === last.at) tags.push('true-time-rejected');
   return tags;
@@ -52,7 +48,7 @@ export function createBackupJudge(
 ): RunningJudge<BackupFacts> {
   const openOrders = new Map<string, StampedOrder>();
   const ledger = new Ledger(({ body }) => openOrders.get((body as Partial<Job>).call ?? ''));
-  let facts: BackupFacts = { order: null, rejectedCount: 0 };
+  let facts: BackupFacts = { order: null, futureCount: 0 };
   let ready: LoggedMessage | undefined;
 
   function endOrder(order: StampedOrder, { at: endUs }: Entry): void {
@@ -60,7 +56,7 @@ export function createBackupJudge(
     const status = getStatus(order);
     const tags = listTags(order, status);
     openOrders.delete(id);
-    facts = { order, rejectedCount: facts.rejectedCount + (order.rejection ? 1 : 0) };
+    facts = { order, futureCount: facts.futureCount + Number(tags.includes('future-order')) };
     report({ id, node, startUs, endUs, status, listTags: () => tags, explain: () => explainBackup(order) });
   }
 

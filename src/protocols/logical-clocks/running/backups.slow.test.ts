@@ -74,7 +74,6 @@ function createOracle(trace: readonly Entry[], maxOffsetUs: number) {
     const errorMs = Math.max(...own.map(({ l, at }) => Math.abs(l - at))) / ms;
     const tags = [
       status,
-      status === 'right' && errorMs >= 100 ? 'hidden-error' : [],
       first.l > first.at ? 'future-order' : [],
       isRejected && last.l === last.at ? 'true-time-rejected' : [],
     ].flat();
@@ -154,7 +153,7 @@ function createOracle(trace: readonly Entry[], maxOffsetUs: number) {
         ),
       ),
     ];
-    return { tags, claims, errorMs: own.length < 3 ? null : errorMs, isRejected, endUs: end?.at };
+    return { tags, claims, errorMs: own.length < 3 ? null : errorMs, endUs: end?.at };
   };
 }
 
@@ -213,14 +212,14 @@ describe('the judge of backups', () => {
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
     checkOutcomes(runs, ['future-order', 'true-time-rejected'], (run) => {
       const readOrder = createOracle(run.trace, Number(run.params.maxOffsetUs));
-      let rejectedCount = 0;
+      let futureCount = 0;
       return (outcome) => {
-        const { tags, claims, errorMs, isRejected, endUs } = readOrder(outcome.id);
-        if (isRejected) rejectedCount++;
-        const values = ['error', 'rejected'].map(
+        const { tags, claims, errorMs, endUs } = readOrder(outcome.id);
+        if (tags.includes('future-order')) futureCount++;
+        const values = ['error', 'future'].map(
           (id) => backups.gauges[id]?.read(outcome.moment.facts as BackupFacts, 0).value,
         );
-        expect([outcome.endUs, values], outcome.id).toEqual([endUs, [errorMs, rejectedCount]]);
+        expect([outcome.endUs, values], outcome.id).toEqual([endUs, [errorMs, futureCount]]);
         return { tags, claims };
       };
     });

@@ -81,20 +81,20 @@ export const backups: RunningSystem<BackupFacts, BackupTag> = {
     return kind === 'job' ? 'order' : `ready ${body.time ? formatStamp(body.time) : ''}`;
   },
   statusNames: {
-    right: 'fine',
-    unsynced: 'left out',
-    wrong: 'broken',
-    error: 'not paid',
-    unknown: 'paid, no pizza',
+    right: 'in the backup',
+    unsynced: 'stamped too late',
+    wrong: 'broken in a backup',
+    error: 'never paid',
+    unknown: 'paid, not baked',
   },
   // A hybrid clock starts at the time 0, so an order at that time would get a counter.
   getRequests: (index) => (index > 0 ? [{ node: 'shop', op: { f: 'order', value: 'pizza' } }] : []),
   actions: {},
   gauges: {
     error: { requestCount: 1, read: readError },
-    rejected: {
+    future: {
       isTotal: true,
-      read: ({ rejectedCount: value }) => ({
+      read: ({ futureCount: value }) => ({
         value,
         text: String(value),
         tone: value > 0 ? 'waiting' : 'plain',
@@ -102,5 +102,6 @@ export const backups: RunningSystem<BackupFacts, BackupTag> = {
     },
   },
   sliders: { ...sliders, skew: { ...(sliders.skew as Slider), describeLimit: describeSkew } },
+  crashable: { payment: [42, -4], kitchen: [40, 0] },
   createJudge: createBackupJudge,
 };

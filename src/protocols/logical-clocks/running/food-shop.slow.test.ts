@@ -171,7 +171,11 @@ function createOracle(trace: readonly Entry[], params: Params) {
         },
       ],
     ];
-    const tags = [status, aboveOwn[0] ? 'own-lines' : [], aboveEarlier[0] ? 'out-of-time' : []].flat();
+    const tags = [
+      status,
+      aboveCause[0] && !aboveOwn[0] ? 'above-cause' : [],
+      aboveEarlier[0] ? 'out-of-time' : [],
+    ].flat();
     return { tags, claims, endUs: dropped?.end?.at ?? own[2]?.at };
   }
   return { lines, getOrder, isLamport };
@@ -201,7 +205,7 @@ describe('the judge of a merged log', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    checkOutcomes(runs, ['own-lines', 'out-of-time'], (run) => {
+    checkOutcomes(runs, ['above-cause', 'out-of-time'], (run) => {
       const oracle = createOracle(run.trace, run.params);
       let outOfTimeCount = 0;
       return (outcome) => {

@@ -9,6 +9,7 @@ import type { RunningSystem, SliderValues } from '#/engine/running/running-syste
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
 import { ms } from '#/engine/units';
+import { formatOffset } from '../../time/running/format-offset';
 import { createClockProtocol, logicalClocks } from '..';
 import lamportScenario from '../scenarios/lamport';
 import type { ClockMessages } from '../types';
@@ -55,7 +56,7 @@ export const foodShop: RunningSystem<LogFacts, LogTag> = {
     return kind === 'job' ? body.job : 'ready';
   },
   clientGroups: [{ label: 'Orders', nodes: ['shop'] }],
-  statusNames: { right: 'causes first', wrong: 'effect first', unknown: 'lines missing' },
+  statusNames: { right: 'causes first', wrong: 'effect first', unknown: 'never cooked' },
   gapUs: GAP_MS * ms,
   recentCount: 4,
   getRequests: (index) => [{ node: 'shop', op: { f: 'order', value: index % 2 === 0 ? 'pizza' : 'taco' } }],
@@ -77,13 +78,13 @@ export const foodShop: RunningSystem<LogFacts, LogTag> = {
       max: 400,
       step: 50,
       defaultValue: 0,
-      format: (offsetMs) => (offsetMs > 0 ? `+${formatMs(offsetMs)}` : formatMs(offsetMs).replace('-', '−')),
+      format: formatOffset,
       getCommands: (offsetMs) => [{ verb: 'clock', node: nodeId('payment'), offsetUs: offsetMs * ms }],
       describeLimit: describeSkew,
     },
     // An order ends within two gaps, so its lines are still on the stage.
     delay: {
-      label: 'Delay',
+      label: 'Message delay',
       min: 40,
       max: 160,
       step: 20,

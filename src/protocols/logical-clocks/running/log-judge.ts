@@ -9,10 +9,10 @@ import { explainOrder } from './explain-order';
 import { type Inversion, type Order, SERVERS, SHOWN_ORDERS, type WrittenLine } from './order';
 
 /**
- * `own-lines`: one of its lines is listed above an earlier line of the same server.
+ * `above-cause`: a line is listed above the order's previous step, and none above an earlier line of its own server.
  * `out-of-time`: one of its lines is listed above any line that was written earlier.
  */
-export type LogTag = Status | 'own-lines' | 'out-of-time';
+export type LogTag = Status | 'above-cause' | 'out-of-time';
 
 export interface LogFacts {
   /** The lines of the latest orders, as they were written. */
@@ -62,10 +62,10 @@ export function createLogJudge(
   }
 
   function endOrder(order: Order, { at }: Entry): void {
-    const { invoked, aboveOwn, aboveEarlier } = order;
+    const { invoked, aboveCause, aboveOwn, aboveEarlier } = order;
     const status = getStatus(order);
     const tags: LogTag[] = [status];
-    if (aboveOwn) tags.push('own-lines');
+    if (aboveCause && !aboveOwn) tags.push('above-cause');
     if (aboveEarlier) {
       tags.push('out-of-time');
       facts = { ...facts, outOfTimeCount: facts.outOfTimeCount + 1 };

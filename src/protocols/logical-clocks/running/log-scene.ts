@@ -69,7 +69,7 @@ export const logScene: RunningSystem<LogFacts>['scene'] = {
   size: [400, 200],
   place: () => ({
     shop: placeCircle([56, 43], SERVER_SIZE),
-    payment: placeCircle([178, 100], SERVER_SIZE),
+    payment: placeCircle([160, 100], SERVER_SIZE),
     kitchen: placeCircle([56, 157], SERVER_SIZE),
   }),
   draw(facts, run) {

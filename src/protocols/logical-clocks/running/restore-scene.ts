@@ -1,63 +1,63 @@
-/** The scene of the running backups: three clocks in a ring, and the last order's steps inside a backup or outside it. */
+/** The scene of the running backups: three clocks, above the last order's steps inside a backup or outside it. */
 
 import type { GlyphName, Mark } from '#/engine/contracts';
 import { asMessage } from '#/engine/contracts/selectors';
 import type { RunningSystem } from '#/engine/running/running-system';
+import { placeCircle } from '../../time/scenes/marks';
 import { formatStamp } from '../../time/timestamp';
-import { drawServer } from '../scene';
+import { drawServer, SERVER_SIZE } from '../scene';
 import type { ClockMessages } from '../types';
 import type { BackupFacts } from './backup-judge';
-import { logScene } from './log-scene';
 import { findOrphan, getBackupUs, listLeftOut, type StampedOrder } from './stamped-order';
 
 const STEP_GLYPHS: readonly GlyphName[] = ['receipt', 'banknote', 'pizza'];
-const [LEFT, RIGHT] = [266, 399];
-const CENTRE_X = (LEFT + RIGHT) / 2;
-const TOP = 26;
-const ROW_HEIGHT = 36;
-const TITLE_HEIGHT = 26;
+/** The backup's box is on the left, and the steps that it lacks are on its right. */
+const [LEFT, EDGE, TOP] = [2, 206, 128];
+const ROW_HEIGHT = 26;
+const HEIGHT = 4 * ROW_HEIGHT;
+const TEXT = { type: 'text', size: 15, align: 'start' } as const;
 
-function drawOrder(order: StampedOrder): Mark[] {
+const getRowY = (row: number) => TOP + ROW_HEIGHT * (row + 0.5);
+
+function drawOrder(order: StampedOrder, isHybrid: boolean): Mark[] {
   const leftOut = listLeftOut(order);
-  const saved = order.steps.filter((step) => !leftOut.includes(step));
   const [, orphan] = findOrphan(order) ?? [];
-  const height = TITLE_HEIGHT + ROW_HEIGHT * saved.length;
-  const title = `Backup to ${formatStamp({ l: getBackupUs(order), c: 0 })}`;
-  const heading = { type: 'text', size: 14 } as const;
+  const title = `Backup as of ${formatStamp({ l: getBackupUs(order), c: 0 })}`;
   return [
-    { ...heading, at: [CENTRE_X, 12], text: 'Last order', size: 15 },
     {
       type: 'token',
-      at: [CENTRE_X, TOP + height / 2],
-      width: RIGHT - LEFT,
-      height,
+      at: [(LEFT + EDGE) / 2, TOP + HEIGHT / 2],
+      width: EDGE - LEFT,
+      height: HEIGHT,
       tone: 'stored',
       look: 'tint',
     },
-    { ...heading, at: [CENTRE_X, TOP + 15], text: title, tone: 'stored' },
-    {
-      ...heading,
-      at: [CENTRE_X, TOP + height + 17],
-      text: leftOut.length > 0 ? 'Not in it' : '',
-      tone: 'waiting',
-    },
-    ...[...saved, ...leftOut].flatMap((step, index): Mark[] => {
-      const y = TOP + TITLE_HEIGHT * (index < saved.length ? 1 : 2) + ROW_HEIGHT * (index + 0.5);
-      const text = { type: 'text', size: 14, tone: step === orphan ? 'failed' : undefined } as const;
+    { ...TEXT, at: [LEFT + 10, getRowY(0)], text: title, tone: 'stored' },
+    { ...TEXT, at: [EDGE + 10, getRowY(0)], text: leftOut.length > 0 ? 'Not in it' : '', tone: 'waiting' },
+    ...order.steps.flatMap((step): Mark[] => {
+      const isLeftOut = leftOut.includes(step);
+      const [x, y] = [isLeftOut ? EDGE : LEFT, getRowY(step.step + 1) - 2];
+      const counter = isHybrid && step.time.c === 0 ? ' + 0' : '';
+      const text = `${step.text} ${formatStamp(step.time)}${counter}`;
+      const alt = `${text}, ${isLeftOut ? 'outside' : 'in'} the backup`;
       return [
-        { type: 'glyph', at: [LEFT + 20, y], glyph: STEP_GLYPHS[step.step] ?? 'pizza', size: 26 },
-        { ...text, at: [LEFT + 42, y - 8], align: 'start', text: step.text },
-        { ...text, at: [LEFT + 42, y + 8], align: 'start', text: formatStamp(step.time), isLight: true },
+        { type: 'glyph', at: [x + 20, y], glyph: STEP_GLYPHS[step.step] ?? 'pizza', size: 23 },
+        { ...TEXT, at: [x + 38, y], text, alt, tone: step === orphan ? 'failed' : undefined },
       ];
     }),
   ];
 }
 
 export const restoreScene: RunningSystem<BackupFacts>['scene'] = {
-  ...logScene,
+  size: [410, 234],
+  place: () => ({
+    shop: placeCircle([65, 96], SERVER_SIZE),
+    payment: placeCircle([205, 44], SERVER_SIZE),
+    kitchen: placeCircle([345, 96], SERVER_SIZE),
+  }),
   draw: ({ order }, run) => [
-    ...run.view.nodes.flatMap((server) => drawServer(run, server, server.id === 'shop' ? -34 : 34)),
-    ...(order ? drawOrder(order) : []),
+    ...run.view.nodes.flatMap((server) => drawServer(run, server, -34)),
+    ...(order ? drawOrder(order, run.params.timestamps === 'hybrid') : []),
   ],
   drawMessage(message) {
     const { kind, body } = asMessage<ClockMessages>(message);

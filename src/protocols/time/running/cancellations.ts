@@ -34,10 +34,10 @@ const HOP_MS = 5;
 const GAP_MS = 250;
 
 const STATUS_NAMES = {
-  right: 'cancelled',
-  unsynced: 'only at B',
+  right: 'order cancelled',
+  unsynced: 'cancelled only at B',
   unknown: 'no answer',
-  wrong: 'reversed',
+  wrong: 'cancellation lost',
 } as const;
 
 const scenario = defineScenario({

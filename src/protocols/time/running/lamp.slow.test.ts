@@ -105,7 +105,8 @@ describe('the judge of a lamp', () => {
   it('calls exactly those writes ignored that the spec finds lost in the whole history', () => {
     const spec = lamp.module.specs.lamp ?? expect.unreachable();
     const lossy = runs.filter((run, index) => {
-      const lost = spec.measure(replayRun(lamp, spec, run)).discardVictims as { id: string }[];
+      const facts = spec.measure(replayRun(lamp, spec, run)) as { discardVictims: { id: string }[] };
+      const lost = facts.discardVictims;
       const wrong = listFinalOutcomes(run).filter(({ status }) => status === 'wrong');
       expect(wrong.map(({ id }) => id).sort(), `run ${index}`).toEqual(lost.map(({ id }) => id).sort());
       expect(run.wrongCount).toBe(lost.length);

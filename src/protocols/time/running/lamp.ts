@@ -15,6 +15,7 @@ import { drawReplica } from '../scenes/lamp';
 import { drawStoreMessage, getStored, placeCircle } from '../scenes/marks';
 import { formatStamp } from '../timestamp';
 import type { TimeMessages } from '../types';
+import { formatOffset } from './format-offset';
 import { createLampJudge, type LampFacts, type LampTag } from './lamp-judge';
 
 const REPLICAS = ['A', 'B'];
@@ -77,11 +78,6 @@ function drawMessage(...[message, run]: Parameters<typeof drawStoreMessage>): To
   // A resend is a dot, because it is rarely news.
   if (kind === 'gossip' && body.isPeriodic) return { tone: 'stored' };
   return { ...drawStoreMessage(message, run), size: 14 };
-}
-
-function formatOffset(offsetMs: number): string {
-  if (offsetMs === 0) return 'correct';
-  return `${formatMs(Math.abs(offsetMs))} ${offsetMs < 0 ? 'slow' : 'fast'}`;
 }
 
 function describeGap({ skew = 0, delay = 0 }: SliderValues) {
