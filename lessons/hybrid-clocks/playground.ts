@@ -23,7 +23,7 @@ const neverBaked = {
 export default definePlayground({
   system: backups,
   intro:
-    'Shop, Payment and Kitchen each stamp their step of an order, and a backup has all steps up to some timestamp.',
+    'Three servers stamp an order’s steps, and a backup has all steps up to some timestamp.',
   rows: [
     {
       id: 'wall',

@@ -106,12 +106,17 @@ export default definePlayground({
         {
           row: 'both',
           tag: 'error',
-          text: 'Both servers miss their answers, so the monitor rejects all orders. An order must reach its server first.',
+          text: 'No server answers in time, so the monitor rejects all orders. An order must reach its server first.',
         },
         {
           row: 'both',
           tag: 'crash-reported',
           text: 'That server really is dead, and keeps no order. Which fault only makes an order wait?',
+        },
+        {
+          row: 'both',
+          tag: 'wrong',
+          text: 'That is a false alarm. Is an order still waiting inside that server?',
         },
         {
           row: 'short',

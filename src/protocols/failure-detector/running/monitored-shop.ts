@@ -176,7 +176,7 @@ export const monitoredShop: RunningSystem<ShopFacts, ShopTag> = {
     },
     loss: { ...createLossSlider([['monitor', 'B']]), label: 'Loss on B’s link', step: 10 },
   },
-  crashable: { A: [54, -40], B: [54, 40] },
+  crashable: { A: [-36, -32], B: [-36, 32] },
   cuttable: LINKS,
   createJudge: createShopJudge,
 };

@@ -102,6 +102,6 @@ export const backups: RunningSystem<BackupFacts, BackupTag> = {
     },
   },
   sliders: { ...sliders, skew: { ...(sliders.skew as Slider), describeLimit: describeSkew } },
-  crashable: { payment: [42, -4], kitchen: [40, 0] },
+  crashable: { payment: [42, -4], kitchen: [42, 0] },
   createJudge: createBackupJudge,
 };

@@ -12,8 +12,8 @@ import { findOrphan, getBackupUs, listLeftOut, type StampedOrder } from './stamp
 
 const STEP_GLYPHS: readonly GlyphName[] = ['receipt', 'banknote', 'pizza'];
 /** The backup's box is on the left, and the steps that it lacks are on its right. */
-const [LEFT, EDGE, TOP] = [2, 206, 128];
-const ROW_HEIGHT = 26;
+const [LEFT, EDGE, TOP] = [2, 206, 110];
+const ROW_HEIGHT = 23;
 const HEIGHT = 4 * ROW_HEIGHT;
 const TEXT = { type: 'text', size: 15, align: 'start' } as const;
 
@@ -36,12 +36,12 @@ function drawOrder(order: StampedOrder, isHybrid: boolean): Mark[] {
     { ...TEXT, at: [EDGE + 10, getRowY(0)], text: leftOut.length > 0 ? 'Not in it' : '', tone: 'waiting' },
     ...order.steps.flatMap((step): Mark[] => {
       const isLeftOut = leftOut.includes(step);
-      const [x, y] = [isLeftOut ? EDGE : LEFT, getRowY(step.step + 1) - 2];
+      const [x, y] = [isLeftOut ? EDGE : LEFT, getRowY(step.step + 1) - 1];
       const counter = isHybrid && step.time.c === 0 ? ' + 0' : '';
       const text = `${step.text} ${formatStamp(step.time)}${counter}`;
       const alt = `${text}, ${isLeftOut ? 'outside' : 'in'} the backup`;
       return [
-        { type: 'glyph', at: [x + 20, y], glyph: STEP_GLYPHS[step.step] ?? 'pizza', size: 23 },
+        { type: 'glyph', at: [x + 20, y], glyph: STEP_GLYPHS[step.step] ?? 'pizza', size: 21 },
         { ...TEXT, at: [x + 38, y], text, alt, tone: step === orphan ? 'failed' : undefined },
       ];
     }),
@@ -49,11 +49,11 @@ function drawOrder(order: StampedOrder, isHybrid: boolean): Mark[] {
 }
 
 export const restoreScene: RunningSystem<BackupFacts>['scene'] = {
-  size: [410, 234],
+  size: [410, 204],
   place: () => ({
-    shop: placeCircle([65, 96], SERVER_SIZE),
-    payment: placeCircle([205, 44], SERVER_SIZE),
-    kitchen: placeCircle([345, 96], SERVER_SIZE),
+    shop: placeCircle([55, 83], SERVER_SIZE),
+    payment: placeCircle([205, 42], SERVER_SIZE),
+    kitchen: placeCircle([350, 83], SERVER_SIZE),
   }),
   draw: ({ order }, run) => [
     ...run.view.nodes.flatMap((server) => drawServer(run, server, -34)),
