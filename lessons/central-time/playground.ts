@@ -51,7 +51,7 @@ export default definePlayground({
       guess: {
         facts:
           'The cancellation reaches B 15 ms after A’s “done”, before A’s update. The clock error makes A’s clock fast and B’s slow, each by that amount.',
-        question: 'From which clock error on does “Hybrid clock” lose cancellations?',
+        question: 'From which clock error does “Hybrid clock” lose cancellations?',
         options: ['About ±8 ms', 'About ±15 ms', 'About ±30 ms'],
         answer: 0,
       },
@@ -68,7 +68,7 @@ export default definePlayground({
       ],
       solution: [{ type: 'set', slider: 'error', value: 10 }],
       conclusion:
-        '“Hybrid clock” loses every cancellation once the two errors add up to over 15 ms. “Commit wait” loses none at this error, because its wait of 40 ms lets B’s clock catch up.',
+        '“Hybrid clock” loses every cancellation once the two errors add up to over 15 ms. “Commit wait” loses none at this error, because it gives B’s clock 40 ms more to catch up.',
     },
     {
       id: 'order-without-cancellation',
@@ -91,7 +91,7 @@ export default definePlayground({
       ],
       solution: cut,
       conclusion:
-        'The order stands, because B gets no timestamp for the cancellation. Billing hears no “done”, so it knows to try again. “Commit wait” needs no other server. Its price is the wait, even with perfect clocks.',
+        'The order stands, because B gets no timestamp for the cancellation. Billing hears no “done”, so this failure isn’t silent. “Commit wait” needs no other server. Its price is the wait, even with perfect clocks.',
     },
     {
       id: 'cover-bad-clocks',

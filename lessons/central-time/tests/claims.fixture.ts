@@ -22,7 +22,7 @@ export default {
         is: [100, 100],
       },
       {
-        quote: 'loses none at this error, because its wait of 40 ms lets B’s clock catch up',
+        quote: 'loses none at this error, because it gives B’s clock 40 ms more to catch up',
         script: [set('error', 25)],
         row: 'wait',
         meter: lost,
