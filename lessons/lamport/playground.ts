@@ -32,10 +32,7 @@ export default definePlayground({
     },
   ],
   sliders: ['skew', 'delay'],
-  meters: [
-    effectFirst,
-    { type: 'count', status: 'unknown', label: 'orders never cooked', singular: 'order never cooked' },
-  ],
+  meters: [effectFirst],
   steps: [
     {
       id: 'slow-clock-every-order',
@@ -47,7 +44,6 @@ export default definePlayground({
         answer: 2,
       },
       rows: ['lamport', 'wall'],
-      meters: [effectFirst],
       controls: [{ type: 'slider', slider: 'skew' }],
       text: 'Make Payment’s clock slow, and compare the two logs.',
       hint: 'Drag “Payment’s clock” to the left, to 50 ms slow.',
@@ -93,7 +89,6 @@ export default definePlayground({
     {
       id: 'miss-an-order',
       rows: ['lamport', 'own'],
-      meters: [effectFirst],
       controls: [{ type: 'slider', slider: 'delay' }, { type: 'links' }, { type: 'nodes' }],
       text: '“Own + 1” looks just as good, with no counter in its messages. Make it list an effect above its cause.',
       hint: 'Crash Kitchen until it has missed an order. Then restart it.',
