@@ -22,8 +22,7 @@ const neverBaked = {
 
 export default definePlayground({
   system: backups,
-  intro:
-    'Three servers stamp an order’s steps, and a backup has all steps up to some timestamp.',
+  intro: 'Three servers stamp an order’s steps, and a backup has all steps up to some timestamp.',
   rows: [
     {
       id: 'wall',
