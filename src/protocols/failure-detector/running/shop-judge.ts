@@ -1,7 +1,7 @@
 /** Judges a running shop: what becomes of each order, and whether the monitor's verdicts were true when it came. */
 
 import { greatest } from 'd3-array';
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros, Params } from '#/engine/sim';
 import { second } from '#/engine/units';
@@ -23,21 +23,22 @@ const DROP_FATES: Readonly<Record<EntryOf<'dropped'>['reason'], Fate>> = {
 };
 
 /**
- * `taken-while-dead`: a server took the order while it was called dead. `flap`: see `FLAP_US`.
- * `rejected-without-verdict`: no server was called dead.
+ * Of an order: `taken-late`: it got stuck, and its server took it in the end. `taken-while-dead`: its server took it
+ * while it was called dead.
+ * Of the verdicts: `crash-reported`: a server was down, and called dead.
  */
-export type ShopTag = Status | 'taken-while-dead' | 'flap' | 'rejected-without-verdict';
+export type ShopTag = Status | 'taken-late' | 'taken-while-dead' | 'crash-reported';
 
 export interface ShopFacts {
   readonly servers: readonly ServerRecord[];
   readonly falseAlarmCount: number;
-  /** Orders that got stuck or were rejected. */
-  readonly heldUpCount: number;
-  /** The time up to `atUs` in which some server was down, but not called dead. */
+  /** The time from the latest crash up to `atUs` in which some server was down, but not called dead. */
   readonly unreported: { readonly totalUs: Micros; readonly atUs: Micros };
 }
 
 export const isUnreported = ({ truth, isCalledDead }: ServerRecord) => truth === 'crashed' && !isCalledDead;
+
+const isReported = ({ truth, isCalledDead }: ServerRecord) => truth === 'crashed' && isCalledDead;
 
 export const getUnreportedUs = ({ servers, unreported }: ShopFacts, nowUs: Micros): Micros =>
   unreported.totalUs + (servers.some(isUnreported) ? nowUs - unreported.atUs : 0);
@@ -48,10 +49,9 @@ const rankNews = (server: ServerRecord): number =>
   Number(server.misses > 0) * 2 +
   Number(server.truth !== 'running');
 
-function listOrderTags({ servers, exchange, comeback, isStuck, taken }: OrderRecord): ShopTag[] {
-  if (!exchange) return servers.some(({ isCalledDead }) => isCalledDead) ? [] : ['rejected-without-verdict'];
-  const tags: ShopTag[] = taken?.isCalledDead ? ['taken-while-dead'] : [];
-  return isStuck && comeback ? [...tags, 'flap'] : tags;
+function listOrderTags({ isStuck, taken }: OrderRecord): ShopTag[] {
+  const tags: ShopTag[] = isStuck && taken ? ['taken-late'] : [];
+  return taken?.isCalledDead ? [...tags, 'taken-while-dead'] : tags;
 }
 
 export function createShopJudge(
@@ -60,7 +60,7 @@ export function createShopJudge(
 ): RunningJudge<ShopFacts> {
   /** Questions by their server and ID, and orders by their ID. */
   const exchanges = new Map<string, Exchange>();
-  const underWay = new Map<string, Exchange>();
+  const ledger = new Ledger(getExchange);
   let orders: OrderRecord[] = [];
   let facts: ShopFacts = {
     servers: SERVERS.map((id) => ({
@@ -75,7 +75,6 @@ export function createShopJudge(
       comeback: null,
     })),
     falseAlarmCount: 0,
-    heldUpCount: 0,
     unreported: { totalUs: 0, atUs: 0 },
   };
 
@@ -93,11 +92,6 @@ export function createShopJudge(
     const { id, startUs } = order;
     const listTags = () => [status, ...listOrderTags(order)];
     report({ id, node: 'monitor', startUs, endUs, status, listTags, explain: () => explainOrder(order) });
-  }
-
-  function holdUp(order: OrderRecord, status: Status, atUs: Micros): void {
-    facts = { ...facts, heldUpCount: facts.heldUpCount + 1 };
-    reportOrder(order, status, atUs);
   }
 
   function onInvoked({ op: id, value, at }: EntryOf<'invoked'>): void {
@@ -123,21 +117,28 @@ export function createShopJudge(
       startUs: at,
       endUs: at,
       status,
-      listTags: () => [status],
+      listTags: () => (servers.some(isReported) ? [status, 'crash-reported'] : [status]),
       explain: () => explainVerdict(server, servers, at),
     });
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
+  /** A paused server answers in a later event, so only the ID joins an answer to its question. */
+  function getExchange({ kind, from, to, body, at }: EntryOf<'sent'>): Exchange {
+    const leg = kind as Exchange['leg'];
+    const server = leg === 'answer' ? from : to;
+    const key = leg === 'order' ? `order ${body}` : `${server} ${body}`;
+    const exchange = exchanges.get(key) ?? { server, sentUs: at, messages: [], leg, fate: 'under way' };
+    exchanges.set(key, exchange);
+    return exchange;
+  }
+
+  function onSent(message: LoggedMessage<Exchange>): void {
+    const { sent, subject: exchange } = message;
+    const { server } = exchange;
     const leg = sent.kind as Exchange['leg'];
-    const server = leg === 'answer' ? sent.from : sent.to;
-    const key = leg === 'order' ? `order ${sent.body}` : `${server} ${sent.body}`;
-    const exchange = exchanges.get(key) ?? { server, sentUs: sent.at, entries: [], leg, fate: 'under way' };
-    exchange.entries.push(sent);
+    exchange.messages.push(message);
     exchange.leg = leg;
     exchange.fate = 'under way';
-    exchanges.set(key, exchange);
-    underWay.set(getMessageKey(sent), exchange);
     if (leg === 'question') update(server, sent.at, { question: exchange });
     if (leg !== 'order') return;
     const order = orders.at(-1) as OrderRecord;
@@ -165,11 +166,10 @@ export function createShopJudge(
     }
   }
 
-  function onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {
-    const exchange = underWay.get(getMessageKey(end)) as Exchange;
-    underWay.delete(getMessageKey(end));
-    exchange.entries.push(end);
-    if (end.type === 'dropped') exchange.fate = DROP_FATES[end.reason];
+  function onMessage(message: LoggedMessage<Exchange>): void {
+    const { subject: exchange, end } = message;
+    if (!end) onSent(message);
+    else if (end.type === 'dropped') exchange.fate = DROP_FATES[end.reason];
     else receive(exchange, end.at);
   }
 
@@ -177,6 +177,7 @@ export function createShopJudge(
     const { id, truth: previous, isFalseAlarm } = getServer(node);
     if (truth === previous) return;
     update(id, at, { truth, sinceUs: at, isFalseAlarm: isFalseAlarm && truth !== 'crashed' });
+    if (truth === 'crashed') facts = { ...facts, unreported: { totalUs: 0, atUs: at } };
     for (const exchange of exchanges.values()) {
       if (exchange.server !== id || exchange.fate !== 'paused') continue;
       if (truth === 'crashed') exchange.fate = 'down';
@@ -195,7 +196,7 @@ export function createShopJudge(
     const order = orders.at(-1);
     if (name === ORDER_TIMER && order && !order.taken) {
       order.isStuck = true;
-      holdUp(order, 'unknown', at);
+      reportOrder(order, 'unknown', at);
     }
     const server = facts.servers.find(({ id }) => name === `wait for ${id}`);
     if (server?.question)
@@ -204,11 +205,11 @@ export function createShopJudge(
 
   return {
     onEntry(entry) {
-      if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onMessageEnd(entry);
+      const message = ledger.read(entry);
+      if (message) onMessage(message);
       else if (entry.type === 'invoked') onInvoked(entry);
       else if (entry.type === 'completed' && entry.outcome === 'failed')
-        holdUp(orders.at(-1) as OrderRecord, 'error', entry.at);
+        reportOrder(orders.at(-1) as OrderRecord, 'error', entry.at);
       else if (entry.type === 'timer fired') onTimer(entry.name, entry.at);
       else if (entry.type === 'persisted' && entry.append)
         onVerdict(entry.value as unknown as PeerVerdict, entry.at);

@@ -1,6 +1,6 @@
 /** Judges the merged log, order by order. An order is wrong if one of its lines is listed above a cause. */
 
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Params } from '#/engine/sim';
 import { compareLines } from '../merged-log';
@@ -9,10 +9,10 @@ import { explainOrder } from './explain-order';
 import { type Inversion, type Order, SERVERS, SHOWN_ORDERS, type WrittenLine } from './order';
 
 /**
- * `own-lines`: one of its lines is listed above an earlier line of the same server.
+ * `above-cause`: a line is listed above the order's previous step, and none above an earlier line of its own server.
  * `out-of-time`: one of its lines is listed above any line that was written earlier.
  */
-export type LogTag = Status | 'own-lines' | 'out-of-time';
+export type LogTag = Status | 'above-cause' | 'out-of-time';
 
 export interface LogFacts {
   /** The lines of the latest orders, as they were written. */
@@ -32,8 +32,7 @@ export function createLogJudge(
   report: (outcome: Outcome<LogTag>) => void,
 ): RunningJudge<LogFacts> {
   const openOrders = new Map<string, Order>();
-  /** By the key of the message that carries each. */
-  const ordersInFlight = new Map<string, Order>();
+  const ledger = new Ledger(({ body }) => openOrders.get((body as Partial<Job>).call ?? ''));
   /** Of all lines so far, each server's that is listed last. */
   const lastByServer = new Map<string, WrittenLine>();
   /** The line that is listed last: of all lines, and of those from before the latest line's microsecond. */
@@ -63,10 +62,10 @@ export function createLogJudge(
   }
 
   function endOrder(order: Order, { at }: Entry): void {
-    const { invoked, aboveOwn, aboveEarlier } = order;
+    const { invoked, aboveCause, aboveOwn, aboveEarlier } = order;
     const status = getStatus(order);
     const tags: LogTag[] = [status];
-    if (aboveOwn) tags.push('own-lines');
+    if (aboveCause && !aboveOwn) tags.push('above-cause');
     if (aboveEarlier) {
       tags.push('out-of-time');
       facts = { ...facts, outOfTimeCount: facts.outOfTimeCount + 1 };
@@ -92,31 +91,20 @@ export function createLogJudge(
     if (order.lines.length === SERVERS.length) endOrder(order, entry);
   }
 
-  function onMessage(entry: EntryOf<'sent' | 'delivered' | 'dropped'>): void {
-    const key = getMessageKey(entry);
-    const order =
-      entry.type === 'sent' ? openOrders.get((entry.body as unknown as Job).call) : ordersInFlight.get(key);
-    if (!order) throw new Error(`No open order has the message ${key}.`);
-    order.entries.push(entry);
-    if (entry.type === 'sent') ordersInFlight.set(key, order);
-    else ordersInFlight.delete(key);
-    if (entry.type !== 'dropped') return;
-    order.drop = entry;
-    endOrder(order, entry);
-  }
-
   return {
     onEntry(entry) {
       if (entry.type === 'invoked') {
-        openOrders.set(entry.op, { invoked: entry, lines: [], entries: [] });
+        openOrders.set(entry.op, { invoked: entry, lines: [], messages: [] });
         shownCalls = [...shownCalls, entry.op].slice(-SHOWN_ORDERS);
       }
       if (entry.type === 'persisted' && entry.key === 'log') onLine(entry);
-      if (
-        (entry.type === 'sent' || entry.type === 'delivered' || entry.type === 'dropped') &&
-        entry.kind === 'job'
-      )
-        onMessage(entry);
+      const message = ledger.read(entry);
+      const order = message?.subject;
+      if (order && entry.type === 'sent') order.messages.push(message);
+      if (order && entry.type === 'dropped') {
+        order.drop = entry;
+        endOrder(order, entry);
+      }
     },
     getFacts: () => facts,
   };
