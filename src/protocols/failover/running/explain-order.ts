@@ -1,19 +1,11 @@
 /** Says what became of an order, from its own messages and the shop's latest check of its databases. */
 
+import { describeLoss, type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { EntryOf, Micros } from '#/engine/sim';
 import { formatDuration, formatList } from '#/engine/text';
 import type { Receipt } from '../types';
 import { MAX_WAITING } from './roles';
-
-export interface Flight {
-  readonly sent: EntryOf<'sent'>;
-  end?: EntryOf<'delivered' | 'dropped'>;
-  /** The message that its sender was handling. */
-  readonly trigger: Flight | undefined;
-  /** For a copy: its “stored”. */
-  reply?: Flight;
-}
 
 /** How a check of the databases ended. The primary answered only if it is `waiting` for a replica, or `ready`. */
 export interface Check {
@@ -24,22 +16,22 @@ export interface Check {
   /** The databases whose answer had arrived. */
   readonly answered: readonly string[];
   /** Its dropped questions and its answers. For `waiting`, the primary's answer and the oldest order's copies. */
-  readonly flights: readonly Flight[];
+  readonly messages: readonly LoggedMessage[];
 }
 
 export interface TrackedOrder {
   readonly invoked: EntryOf<'invoked'>;
   readonly id: number;
-  request?: Flight;
+  request?: LoggedMessage;
   /** By replica: the first copy with this order, from the primary that confirms it or a later one. */
-  copies: Record<string, Flight>;
+  copies: Record<string, LoggedMessage>;
   hasRepeats: boolean;
   confirmation?: {
     readonly receipt: Receipt;
     readonly at: Micros;
-    readonly flight: Flight;
+    readonly message: LoggedMessage;
     /** The “stored” that the primary had waited for. */
-    readonly stored: Flight | undefined;
+    readonly stored: LoggedMessage | undefined;
   };
   state?: Verdict['state'];
 }
@@ -52,7 +44,7 @@ export type Verdict =
   | { readonly state: 'protected'; readonly check: Check }
   | {
       readonly state: 'lost';
-      readonly takeover: Flight;
+      readonly takeover: LoggedMessage;
       /** The check that chose the new primary. */
       readonly check: Check;
       /** A replica that had the order, and didn't answer that check. */
@@ -77,17 +69,16 @@ function describeCheck({ result, primary, replica }: Check): string {
   }
 }
 
-function describeCopy(copy: Flight | undefined): string {
+function describeCopy(copy: LoggedMessage | undefined): string {
   if (!copy) return 'had not been sent';
   if (copy.end?.type !== 'dropped') return 'was still on its way';
-  if (copy.end.reason === 'receiver down') return `found ${copy.end.to} down`;
-  return copy.end.reason === 'cut' ? 'hit the cut link' : 'got lost';
+  return describeLoss(copy) ?? `found ${copy.end.to} down`;
 }
 
 function describeConfirmation({ id, invoked, request, confirmation }: TrackedOrder): string {
   if (!confirmation) throw new Error(`Order ${id} isn’t confirmed.`);
-  const { at, flight, stored } = confirmation;
-  const primary = flight.sent.from;
+  const { at, message, stored } = confirmation;
+  const primary = message.sent.from;
   const resent =
     request?.sent.to === primary ? '' : `After a failover, the shop sent the order to ${primary}. `;
   const condition = stored
@@ -124,34 +115,34 @@ function describeOrder(order: TrackedOrder, verdict: Verdict): string {
   }
 }
 
-const listChain = (flight: Flight | undefined): Flight[] =>
-  flight ? [flight, ...listChain(flight.trigger)] : [];
+const listChain = (message: LoggedMessage | undefined): LoggedMessage[] =>
+  message ? [message, ...listChain(message.trigger)] : [];
 
-function listFlights(
+function listMessages(
   { request, copies, confirmation }: TrackedOrder,
   verdict: Verdict,
-): (Flight | undefined)[] {
-  const saved = confirmation?.flight;
+): (LoggedMessage | undefined)[] {
+  const saved = confirmation?.message;
   switch (verdict.state) {
     case 'confirmed':
       return [request, ...listChain(saved), ...listChain(confirmation?.stored)];
     case 'rejected':
     case 'waiting':
-      return [request, ...Object.values(copies), ...(verdict.check?.flights ?? [])];
+      return [request, ...Object.values(copies), ...(verdict.check?.messages ?? [])];
     case 'protected':
-      return [request, ...Object.values(copies), saved, ...verdict.check.flights.filter(isAnswer)];
+      return [request, ...Object.values(copies), saved, ...verdict.check.messages.filter(isAnswer)];
     case 'lost':
       return [
         request,
         ...Object.values(copies),
         saved,
-        ...verdict.check.flights.filter(isAnswer),
+        ...verdict.check.messages.filter(isAnswer),
         verdict.takeover,
       ];
   }
 }
 
-const isAnswer = ({ sent }: Flight) => sent.kind === 'status';
+const isAnswer = ({ sent }: LoggedMessage) => sent.kind === 'status';
 
 function listMarks({ invoked, confirmation }: TrackedOrder, verdict: Verdict, nowUs: Micros): LaneMark[] {
   const marks: LaneMark[] = [];
@@ -168,13 +159,8 @@ function listMarks({ invoked, confirmation }: TrackedOrder, verdict: Verdict, no
 export function explainOrder(order: TrackedOrder, verdict: Verdict, nowUs: Micros): () => Explanation {
   const text = describeOrder(order, verdict);
   const marks = listMarks(order, verdict, nowUs);
-  const flights = listFlights(order, verdict);
+  const messages = listMessages(order, verdict);
   const omitsRepeats =
     order.hasRepeats || (verdict.state === 'rejected' && verdict.check?.result === 'waiting');
-  return () => ({
-    text,
-    omitsRepeats,
-    marks,
-    entries: flights.flatMap((flight) => [flight?.sent ?? [], flight?.end ?? []].flat()),
-  });
+  return () => ({ text, omitsRepeats, marks, entries: listEntries(messages) });
 }

@@ -2,13 +2,13 @@
 
 import { sum } from 'd3-array';
 import { asMessage } from '#/engine/contracts/selectors';
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import { KEPT_GAPS } from '#/engine/running/session';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
 import { ms } from '#/engine/units';
 import type { FailoverParams, Receipt } from '../types';
-import { type Check, explainOrder, type Flight, type TrackedOrder, type Verdict } from './explain-order';
+import { type Check, explainOrder, type TrackedOrder, type Verdict } from './explain-order';
 import {
   compareVersions,
   FIRST_LOG,
@@ -79,12 +79,11 @@ export function createTakeoverJudge(
   report: (outcome: Outcome<TakeoverTag>) => void,
 ): RunningJudge<TakeoverFacts> {
   const logs: Record<string, Log> = { A: FIRST_LOG, B: FIRST_LOG, C: FIRST_LOG };
-  const flights = new Map<string, Flight>();
+  const ledger = new Ledger(() => null, ['replicate', 'stored', 'saved', 'status']);
   const crashed = new Set<string>();
-  let delivered: Flight | undefined;
   /** By primary: the “stored” that reported the longest log. Each “saved” notes the one that it rests on. */
-  const longestStored: Record<string, Flight | undefined> = {};
-  const storedBySaved = new WeakMap<Flight, Flight | undefined>();
+  const longestStored: Record<string, LoggedMessage | undefined> = {};
+  const storedBySaved = new WeakMap<LoggedMessage, LoggedMessage | undefined>();
   let pending: readonly TrackedOrder[] = [];
   let confirmed: readonly TrackedOrder[] = [];
   /** Only those that some database lacks. */
@@ -93,7 +92,7 @@ export function createTakeoverJudge(
   let chosen = FIRST_LOG.primary;
   let current = FIRST_LOG;
   /** The messages of the check that is running. */
-  let probes: Flight[] | undefined;
+  let probes: LoggedMessage[] | undefined;
   /** The latest check since the latest “saved”, and the latest that chose a primary. */
   let check: Check | undefined;
   let promotion: Check | undefined;
@@ -153,7 +152,7 @@ export function createTakeoverJudge(
     const shown =
       result === 'waiting' ? [...copies, ...ended.filter(({ sent }) => sent.from === chosen)] : ended;
     const isNews = result !== check?.result || replica !== check.replica;
-    check = { result, primary: chosen, replica, answered, flights: shown };
+    check = { result, primary: chosen, replica, answered, messages: shown };
     probes = undefined;
     for (const order of pending)
       if (isNews || !order.state) decide(order, { state: 'waiting', check }, nowUs);
@@ -172,8 +171,8 @@ export function createTakeoverJudge(
     probes = [];
   }
 
-  function onCopySent(flight: Flight, log: Log): void {
-    const { to } = flight.sent;
+  function onCopySent(message: LoggedMessage, log: Log): void {
+    const { to } = message.sent;
     const carried = [
       ...pending.filter(({ id }) => log.epoch === current.epoch && log.ids.includes(id)),
       ...confirmed.filter(({ confirmation }) => confirmation && contains(log, confirmation.receipt)),
@@ -182,46 +181,39 @@ export function createTakeoverJudge(
       if (order.copies[to]?.end?.type === 'dropped') order.hasRepeats = true;
       // A new primary also sends its log to a database that has long had the order.
       if (!order.confirmation || !contains(getLog(to), order.confirmation.receipt))
-        order.copies[to] ??= flight;
+        order.copies[to] ??= message;
     }
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
+  function onSent(message: LoggedMessage): void {
+    const { sent } = message;
     const { kind, body } = asMessage<TakeoverMessages>(sent);
-    const isReply = delivered?.end?.event === sent.event && kind !== 'order';
-    const flight: Flight = { sent, trigger: isReply ? delivered : undefined };
-    flights.set(getMessageKey(sent), flight);
-    if (kind === 'stored' && delivered) delivered.reply = flight;
     if (kind === 'probe' && sent.to === FIRST_LOG.primary) startCheck(sent.at);
-    if (kind === 'probe' || kind === 'status') probes?.push(flight);
-    else if (kind === 'replicate') onCopySent(flight, body);
+    if (kind === 'probe' || kind === 'status') probes?.push(message);
+    else if (kind === 'replicate') onCopySent(message, body);
     else if (kind === 'saved' && params.replicasToWaitFor > 0)
-      storedBySaved.set(flight, longestStored[sent.from]);
+      storedBySaved.set(message, longestStored[sent.from]);
     else if (kind === 'order' || kind === 'promote')
       for (const order of pending) {
-        order.request ??= flight;
+        order.request ??= message;
         if (order.request.end?.type === 'dropped') order.hasRepeats = true;
       }
   }
 
-  function onEnded(end: EntryOf<'delivered' | 'dropped'>): void {
-    const flight = flights.get(getMessageKey(end));
-    if (!flight) return;
-    flights.delete(getMessageKey(end));
-    flight.end = end;
-    if (end.type === 'dropped') return;
-    delivered = flight;
+  function onDelivered(message: LoggedMessage, end: EntryOf<'delivered'>): void {
     const { kind, body } = asMessage<TakeoverMessages>(end);
     if (kind === 'status' && probes && end.from === chosen)
       endCheck(body.isWaiting ? 'waiting' : 'ready', undefined, end.at);
     const longest = longestStored[end.to]?.sent.body as Version | undefined;
-    if (kind === 'stored' && (!longest || compareVersions(body, longest) > 0)) longestStored[end.to] = flight;
+    if (kind === 'stored' && (!longest || compareVersions(body, longest) > 0))
+      longestStored[end.to] = message;
   }
 
   function onConfirmed(receipt: Receipt, at: Micros): void {
     const [order, ...others] = pending;
+    const delivered = ledger.trigger;
     if (order?.id !== receipt.id || !delivered) throw new Error(`Order ${receipt.id} isn’t the next.`);
-    order.confirmation = { receipt, at, flight: delivered, stored: storedBySaved.get(delivered) };
+    order.confirmation = { receipt, at, message: delivered, stored: storedBySaved.get(delivered) };
     pending = others;
     confirmed = [...confirmed.slice(1 - EXPLAINED_ORDERS), order];
     const { epoch, number } = receipt;
@@ -238,6 +230,7 @@ export function createTakeoverJudge(
 
   /** @param old The new primary's log before it took over. */
   function onTakeover(old: Log, nowUs: Micros): void {
+    const delivered = ledger.trigger;
     if (!delivered || !promotion) throw new Error('A database took over without the shop.');
     const kept = spans.map((span) => cutSpan(span, old));
     const count = countOrders(spans) - countOrders(kept);
@@ -284,9 +277,10 @@ export function createTakeoverJudge(
   return {
     onEntry(entry: Entry) {
       event = entry.event;
+      const message = ledger.read(entry);
       if (entry.type === 'invoked') onInvoked(entry);
-      else if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
+      else if (message && entry.type === 'sent') onSent(message);
+      else if (message && entry.type === 'delivered') onDelivered(message, entry);
       else if (entry.type === 'persisted') onPersisted(entry);
       else if (entry.type === 'crashed') crashed.add(entry.node ?? '');
       else if (entry.type === 'restarted') crashed.delete(entry.node ?? '');

@@ -2,10 +2,21 @@ import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import type { RunSnapshot, SceneRun } from '#/engine/contracts';
 import { getNodeDisk, getRoleNodes } from '#/engine/contracts/selectors';
+import {
+  checkOutcomes,
+  claim,
+  crash,
+  cut,
+  listSeeds,
+  playScript,
+  REPAIR,
+  restart,
+  set,
+} from '#/engine/running/conformance.fixture';
 import type { EndlessRun, KeptOutcome } from '#/engine/running/endless-run';
-import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
-import { type Change, type Design, KEPT_GAPS } from '#/engine/running/session';
-import { type Claim, checkClaims, traceMessages } from '#/engine/running/trace-oracle.fixture';
+import { listFinalOutcomes, playRandomly } from '#/engine/running/random-play.fixture';
+import { type Design, KEPT_GAPS, type Script } from '#/engine/running/session';
+import { traceMessages } from '#/engine/running/trace-oracle.fixture';
 import type { Entry, RunHistory } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { getFailovers } from '../failovers';
@@ -20,28 +31,26 @@ const DESIGNS: readonly Design[] = [
   { params: { replicasToWaitFor: 1 } },
   { params: { replicasToWaitFor: 1, needsAllReplicas: true } },
 ];
-const cut = (link: string): Change => ({ type: 'cut', link });
-const crash = (node: string): Change => ({ type: 'crash', node });
-const set = (slider: string, value: number): Change => ({ type: 'set', slider, value });
 
-/** A number waits for that many gaps, in steps so short that no outcome leaves the strip unseen. */
-function play(...steps: (Change | number)[]) {
-  const recording = recordSession(takeover, DESIGNS);
-  for (const step of [4, ...steps, { type: 'repair' } as const, 8])
-    if (typeof step === 'number') for (const _ of range(8 * step)) recording.waitGaps(1 / 8);
-    else recording.session.apply(step);
-  return recording;
-}
+/** Waits in steps so short that no outcome leaves the strip unseen. */
+const play = (...script: Script) =>
+  playScript(
+    takeover,
+    DESIGNS,
+    [4, ...script, REPAIR, 8].flatMap(
+      (step): Script => (typeof step === 'number' ? range(8 * step).map(() => 1 / 8) : [step]),
+    ),
+  );
 
 const plays = [
-  ...range(26).map((seed) => playRandomly(takeover, DESIGNS, seed)),
+  ...listSeeds(26).map((seed) => playRandomly(takeover, DESIGNS, seed)),
   // Random play seldom has several faults at once, or more lost orders than the judge explains.
   play(crash('B'), cut('A-C'), 30, crash('A'), 6),
-  play(cut('A-C'), 8, crash('B'), crash('A'), 8, { type: 'restart', node: 'B' }, 6, crash('C'), 6),
-  play(crash('A'), 1.375, { type: 'restart', node: 'A' }, 4),
-  play(crash('C'), 4, crash('A'), crash('B'), 4, { type: 'restart', node: 'C' }, 6),
-  play(crash('A'), 2.125, { type: 'restart', node: 'A' }, 4),
-  play(set('loss', 80), 6, crash('A'), 6, { type: 'restart', node: 'A' }, crash('B'), 6),
+  play(cut('A-C'), 8, crash('B'), crash('A'), 8, restart('B'), 6, crash('C'), 6),
+  play(crash('A'), 1.375, restart('A'), 4),
+  play(crash('C'), 4, crash('A'), crash('B'), 4, restart('C'), 6),
+  play(crash('A'), 2.125, restart('A'), 4),
+  play(set('loss', 80), 6, crash('A'), 6, restart('A'), crash('B'), 6),
 ];
 const runs = plays.flatMap(({ session, runs: recorded }) =>
   recorded.map((run, row) => {
@@ -171,64 +180,64 @@ function readOutcome(run: ReturnType<typeof readRun>, outcome: KeptOutcome, row:
     if (!isPast(copy.end)) return 'was still on its way';
     return { lost: 'got lost', cut: 'hit the cut link', 'receiver down': `found ${to} down` }[copy.fate];
   };
-  const claim = (source: string, holds: (...groups: string[]) => unknown): Claim => [
-    new RegExp(source.replaceAll('DB', '([ABC])')),
-    (...groups) => expect(holds(...groups)).toBeTruthy(),
-  ];
+  const claimOf: typeof claim = (source, holds) => claim(source.replaceAll('DB', '([ABC])'), holds);
   const claims = [
-    claim('After a failover, the shop sent the order to DB', (node) =>
+    claimOf('After a failover, the shop sent the order to DB', (node) =>
       run.choices.some(
         (choice) => choice.at >= startUs && isPast(choice) && (choice.value as Primary).node === node,
       ),
     ),
-    claim('DB said “saved” without waiting for a replica', (node) => saved?.from === node && row === 0),
-    claim(
+    claimOf('DB said “saved” without waiting for a replica', (node) => saved?.from === node && row === 0),
+    claimOf(
       'DB said “saved” after DB had stored the order',
       (node, replica) => saved?.from === node && replica !== node && has(replica, saved.event),
     ),
-    claim('Order #ID waited ([\\d.]+ m?s)', (wait) => formatDuration((receipt?.at ?? 0) - startUs) === wait),
-    claim(
+    claimOf(
+      'Order #ID waited ([\\d.]+ m?s)',
+      (wait) => formatDuration((receipt?.at ?? 0) - startUs) === wait,
+    ),
+    claimOf(
       'DB answered the shop’s check, but was waiting for a replica’s “stored”',
       (node) => own?.from === node && isStalled && entries.includes(own),
     ),
-    claim(
+    claimOf(
       'DB answered the shop’s check, so the shop sent its orders again',
       (node) => own?.from === node && list('order').some(({ sent }) => sent.event === check?.end.event),
     ),
-    claim(
+    claimOf(
       'Only DB answered the shop’s check, and a failover needs both replicas',
       (node) => check?.answered === node && !own && !check.choice && row === 2,
     ),
-    claim('No database answered the shop’s check', () => check?.answered === ''),
-    claim(
+    claimOf('No database answered the shop’s check', () => check?.answered === ''),
+    claimOf(
       'DB didn’t answer the shop’s check, so the shop chose DB',
       (old, node) => check?.primary === old && !own && (check.choice?.value as Primary)?.node === node,
     ),
-    claim('The shop hasn’t heard “saved” for order #ID', () => !receipt),
-    claim(
+    claimOf('The shop hasn’t heard “saved” for order #ID', () => !receipt),
+    claimOf(
       'The shop rejected order #ID, because (\\d) orders were waiting',
       (n) => Number(n) === waitingCount,
     ),
-    claim(
+    claimOf(
       'Only DB answered, and it lacked saved order #ID',
       (node) => check?.answered === node && receipt && !has(node),
     ),
-    claim(
+    claimOf(
       'The shop didn’t replace DB, so DB and DB kept the order',
       (old, a, b) => check?.primary === old && !check.choice && has(a) && has(b),
     ),
     ...['had not been sent', 'was still on its way', 'got lost', 'hit the cut link', 'found . down'].map(
       (fate) =>
-        claim(
+        claimOf(
           `DB took over without saved order #ID, whose copy to \\1 (${fate})`,
           (node, text) => loss?.node === node && describeCopy(node) === text,
         ),
     ),
-    claim(
+    claimOf(
       'DB had the order, but didn’t answer the shop',
       (node) => has(node) && !check?.answered.includes(node),
     ),
-    claim('This failover lost (\\d+) orders', (count) => loss?.ids.length === Number(count)),
+    claimOf('This failover lost (\\d+) orders', (count) => loss?.ids.length === Number(count)),
   ];
   const lostIds = failovers.flatMap(({ ids }) => ids);
   const savedIds = receipts.map(({ value }) => (value as Receipt).id);
@@ -307,26 +316,21 @@ describe('the judge of takeovers', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    const seen = new Set<string>();
-    const known = new Set<string>(['stalled', 'protected']);
-    for (const run of runs) {
+    checkOutcomes(runs, ['stalled', 'protected'], (run) => {
       const history = readRun(run);
-      for (const outcome of run.outcomes.keys()) {
+      return (outcome) => {
         const { tags, claims, facts, confirmedAt } = readOutcome(history, outcome, run.row);
         const { decided: _, ...shown } = outcome.moment.facts as TakeoverFacts;
-        expect([outcome.status, outcome.listTags(), shown]).toEqual([tags[0], tags, facts]);
+        expect(shown).toEqual(facts);
         if (outcome.node) expect(outcome.endUs).toBe(confirmedAt ?? outcome.moment.view.at);
-        checkClaims(outcome.explain().text.replaceAll(`#${toId(outcome)}`, '#ID'), claims, seen);
         for (const database of getRoleNodes(outcome.moment.view, 'database')) {
           const log = getNodeDisk<TakeoverDisk>(database).log ?? FIRST_LOG;
           const listShown = (ids: readonly number[]) => facts.orders.filter(({ id }) => ids.includes(id));
           expect(listShown(log.ids)).toEqual(listShown(history.getWhole(log)));
         }
-        for (const tag of tags) seen.add(tag);
-        for (const [pattern] of claims) known.add(pattern.source);
-      }
-    }
-    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
+        return { tags, claims, normalize: (text) => text.replaceAll(`#${toId(outcome)}`, '#ID') };
+      };
+    });
   });
 });
 
