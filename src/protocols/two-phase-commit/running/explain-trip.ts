@@ -1,33 +1,27 @@
 /** Says what became of a trip, from its own messages and the crashes that it met. */
 
+import { describeLoss, type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { EntryOf, Micros } from '#/engine/sim';
 import { capitalize, formatDuration } from '#/engine/text';
 import type { ParticipantStatus } from '../types';
 import { ITEMS, PARTICIPANTS, type Participant, VOTE_TIMEOUT_US } from './roles';
 
-export interface Flight {
-  readonly sent: EntryOf<'sent'>;
-  end?: EntryOf<'delivered' | 'dropped'>;
-  /** The inquiry that it answers. */
-  readonly inquiry?: Flight | undefined;
-}
-
 /** One participant's part in a trip. */
 export interface Part {
   readonly node: Participant;
-  prepare?: Flight;
-  vote?: Flight;
+  prepare?: LoggedMessage;
+  vote?: LoggedMessage;
   /** The site's first message with the decision, which it sends without being asked. */
-  announcement?: Flight;
+  announcement?: LoggedMessage;
   /** Its first inquiry to each node. */
-  readonly inquiries: Flight[];
+  readonly inquiries: LoggedMessage[];
   inquiryCount: number;
   status?: ParticipantStatus;
   lockedAt?: Micros;
   unlockedAt?: Micros;
   /** The message that unlocked it. */
-  resolver?: Flight | undefined;
+  resolver?: LoggedMessage | undefined;
   /** After a no vote: the trip that held the lock, and whether that trip had met a fault. */
   blocker?: { readonly number: number; readonly hasFault: boolean };
   /** Whether it had to ask, or crashed, while it held the lock. */
@@ -63,11 +57,13 @@ type LaneMark = Explanation['marks'][number];
 
 export const listParts = ({ parts }: Trip): Part[] => PARTICIPANTS.map((node) => parts[node]);
 
-function describeDrop(flight: Flight | undefined): string | undefined {
-  const end = flight?.end;
-  if (end?.type !== 'dropped') return undefined;
-  if (end.reason === 'receiver down') return `found the ${end.to} down`;
-  return end.reason === 'cut' ? 'hit the cut link' : 'got lost';
+/** Returns the inquiry that a decision answers. */
+export const getInquiry = (decision: LoggedMessage | undefined): LoggedMessage | undefined =>
+  decision?.trigger?.sent.kind === 'inquiry' ? decision.trigger : undefined;
+
+function describeDrop(message: LoggedMessage | undefined): string | undefined {
+  if (message?.end?.type !== 'dropped') return undefined;
+  return describeLoss(message) ?? `found the ${message.end.to} down`;
 }
 
 /** Says why the site aborts now. @param noVoter The participant whose no vote has just arrived. */
@@ -143,9 +139,6 @@ function listMarks(trip: Trip, main: Part | undefined): LaneMark[] {
   return [...marks, { node, at: unlockedAt, label: 'gives up', tone: type === 'commit' ? 'harm' : 'plain' }];
 }
 
-export const listEntries = (flights: readonly (Flight | undefined)[]): Explanation['entries'] =>
-  flights.flatMap((flight) => [flight?.sent ?? [], flight?.end ?? []].flat());
-
 /**
  * Returns the explanation of a trip as it is now. Messages that are still under way get their ends later.
  * @param main The participant whose lock it describes.
@@ -159,12 +152,12 @@ export function explainTrip(trip: Trip, main = findMainPart(trip), lockText?: st
   ];
   const text = sentences.filter(Boolean).join(' ');
   const marks = listMarks(trip, main);
-  const inquiries = new Set([...(main?.inquiries ?? []), main?.resolver?.inquiry].filter(Boolean));
-  const flights = [
+  const inquiries = new Set([...(main?.inquiries ?? []), getInquiry(main?.resolver)].filter(Boolean));
+  const messages = [
     ...listParts(trip).flatMap(({ prepare, vote, announcement }) => [prepare, vote, announcement]),
     ...inquiries,
     main?.resolver,
   ];
   const omitsRepeats = (main?.inquiryCount ?? 0) > inquiries.size;
-  return () => ({ text, marks, omitsRepeats, entries: listEntries(flights) });
+  return () => ({ text, marks, omitsRepeats, entries: listEntries(messages) });
 }

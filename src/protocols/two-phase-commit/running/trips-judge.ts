@@ -1,18 +1,10 @@
 /** Follows each trip to both participants, and each of Ben's purchases. A trip is wrong if it commits, and a voter gives up. */
 
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation, Outcome, RunningJudge, Status } from '#/engine/running/running-system';
-import type { Entry, EntryOf, Micros } from '#/engine/sim';
+import type { EntryOf, Micros } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
-import {
-  explainTrip,
-  type Flight,
-  findAbortCause,
-  listEntries,
-  listParts,
-  type Part,
-  type Trip,
-} from './explain-trip';
+import { explainTrip, findAbortCause, getInquiry, listParts, type Part, type Trip } from './explain-trip';
 import { getNumber, ITEMS, LOCK_TIMEOUT_US, type Participant, type TripDisk } from './roles';
 
 /**
@@ -33,7 +25,7 @@ export interface TripFacts {
 
 interface Purchase {
   readonly invoked: EntryOf<'invoked'>;
-  request?: Flight;
+  request?: LoggedMessage;
   /** The trip whose lock it found. */
   holder?: Trip | undefined;
 }
@@ -62,13 +54,9 @@ function listTags({ ending, parts, faults, hasBlockedSale }: Trip, status: Statu
 export function createTripsJudge(report: (outcome: Outcome<TripTag>) => void): RunningJudge<TripFacts> {
   const trips = new Map<number, Trip>();
   const purchases = new Map<number, Purchase>();
-  const flights = new Map<string, Flight>();
+  const ledger = new Ledger(({ body }) => body as number, ['commit', 'abort']);
   const holders: Partial<Record<Participant, Trip | undefined>> = {};
-  let latest: Flight | undefined;
   let facts: TripFacts = { brokenCount: 0, blockedCount: 0, broken: null, isBenServed: true };
-
-  /** Returns the message that an entry's event handles. */
-  const getTrigger = ({ event }: Entry) => (latest?.end?.event === event ? latest : undefined);
 
   function end(
     invoked: EntryOf<'invoked'>,
@@ -105,7 +93,7 @@ export function createTripsJudge(report: (outcome: Outcome<TripTag>) => void): R
   }
 
   /** @param reply Undefined if the airline is down. */
-  function endPurchase(number: number, at: Micros, reply?: Flight): void {
+  function endPurchase(number: number, at: Micros, reply?: LoggedMessage): void {
     const { invoked, request, holder } = purchases.get(number) as Purchase;
     purchases.delete(number);
     const kind = reply?.sent.kind;
@@ -144,44 +132,37 @@ export function createTripsJudge(report: (outcome: Outcome<TripTag>) => void): R
     });
   }
 
-  function onTripSent(trip: Trip, flight: Flight): void {
-    const { kind, from, to, at } = flight.sent;
+  function onTripSent(trip: Trip, message: LoggedMessage): void {
+    const { kind, from, to, at } = message.sent;
     const part = trip.parts[(from === 'site' ? to : from) as Participant];
-    if (kind === 'prepare') part.prepare = flight;
+    if (kind === 'prepare') part.prepare = message;
     else if (kind === 'yes' || kind === 'no') {
-      part.vote = flight;
+      part.vote = message;
       const holder = holders[part.node];
       if (kind === 'no' && holder) part.blocker = { number: holder.number, hasFault: holder.faults.size > 0 };
     } else if (kind === 'inquiry') {
       part.isOverdue = true;
       part.inquiryCount++;
-      if (!part.inquiries.some(({ sent }) => sent.to === to)) part.inquiries.push(flight);
-    } else if ((kind === 'commit' || kind === 'abort') && !flight.inquiry) {
-      part.announcement = flight;
-      const noVoter = listParts(trip).find(({ vote }) => vote && vote === getTrigger(flight.sent));
+      if (!part.inquiries.some(({ sent }) => sent.to === to)) part.inquiries.push(message);
+    } else if ((kind === 'commit' || kind === 'abort') && !getInquiry(message)) {
+      part.announcement = message;
+      const noVoter = listParts(trip).find(({ vote }) => vote && vote === ledger.trigger);
       trip.ending ??= kind === 'commit' ? { type: kind, at } : findAbortCause(trip, at, noVoter);
     }
     update(trip, at);
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
-    const trigger = getTrigger(sent);
-    const flight: Flight = { sent, inquiry: trigger?.sent.kind === 'inquiry' ? trigger : undefined };
-    flights.set(getMessageKey(sent), flight);
-    const number = sent.body as number;
+  function onSent(message: LoggedMessage<number>): void {
+    const { sent, subject: number } = message;
     const trip = trips.get(number);
-    if (sent.from === 'ben') (purchases.get(number) as Purchase).request = flight;
-    else if (sent.to === 'ben') endPurchase(number, sent.at, flight);
-    else if (trip) onTripSent(trip, flight);
+    if (sent.from === 'ben') (purchases.get(number) as Purchase).request = message;
+    else if (sent.to === 'ben') endPurchase(number, sent.at, message);
+    else if (trip) onTripSent(trip, message);
   }
 
-  function onEnded(entry: EntryOf<'delivered' | 'dropped'>): void {
-    const flight = flights.get(getMessageKey(entry)) as Flight;
-    flights.delete(getMessageKey(entry));
-    flight.end = entry;
-    const number = flight.sent.body as number;
+  function onEnded(message: LoggedMessage<number>, entry: EntryOf<'delivered' | 'dropped'>): void {
+    const number = message.subject;
     if (entry.type === 'delivered') {
-      latest = flight;
       if (entry.from === 'ben') (purchases.get(number) as Purchase).holder = holders.airline;
       return;
     }
@@ -192,7 +173,7 @@ export function createTripsJudge(report: (outcome: Outcome<TripTag>) => void): R
     if (entry.kind !== 'trip') return update(trip, entry.at);
     trips.delete(number);
     const text = `Trip #${number} found the site down, so it never began.`;
-    end(trip.invoked, entry.at, ['error'], () => ({ text, marks: [], entries: listEntries([flight]) }));
+    end(trip.invoked, entry.at, ['error'], () => ({ text, marks: [], entries: listEntries([message]) }));
   }
 
   function onBookingSaved(entry: EntryOf<'persisted'>): void {
@@ -204,7 +185,7 @@ export function createTripsJudge(report: (outcome: Outcome<TripTag>) => void): R
     if (status === 'prepared') part.lockedAt = entry.at;
     else {
       part.unlockedAt = entry.at;
-      part.resolver = getTrigger(entry);
+      part.resolver = ledger.trigger;
       update(trip, entry.at);
     }
   }
@@ -233,9 +214,10 @@ export function createTripsJudge(report: (outcome: Outcome<TripTag>) => void): R
 
   return {
     onEntry(entry) {
-      if (entry.type === 'invoked') onInvoked(entry);
-      else if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
+      const message = ledger.read(entry);
+      if (message?.end) onEnded(message, message.end);
+      else if (message) onSent(message);
+      else if (entry.type === 'invoked') onInvoked(entry);
       else if (entry.type === 'persisted' && entry.key === 'booking') onBookingSaved(entry);
       else if (entry.type === 'crashed') onCrashed(entry);
     },

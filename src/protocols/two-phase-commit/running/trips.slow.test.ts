@@ -1,20 +1,20 @@
 import { group, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import type { RunSnapshot } from '#/engine/contracts';
+import {
+  checkOutcomes,
+  claim,
+  crash,
+  cut,
+  playRuns,
+  playScript,
+  REPAIR,
+  set,
+} from '#/engine/running/conformance.fixture';
 import type { KeptOutcome } from '#/engine/running/endless-run';
-import {
-  listFinalOutcomes,
-  playRandomly,
-  type RecordedRun,
-  recordSession,
-} from '#/engine/running/random-play.fixture';
-import type { Change, Design } from '#/engine/running/session';
-import {
-  type Claim,
-  checkClaims,
-  type TracedMessage,
-  traceMessages,
-} from '#/engine/running/trace-oracle.fixture';
+import { listFinalOutcomes, type RecordedRun } from '#/engine/running/random-play.fixture';
+import type { Design, Script } from '#/engine/running/session';
+import { type Claim, type TracedMessage, traceMessages } from '#/engine/running/trace-oracle.fixture';
 import type { Entry, Json } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { bookingSpec } from '../spec';
@@ -31,24 +31,19 @@ const VOTERS = ['hotel', 'airline'];
 const DROP = '(got lost|hit the cut link|found the \\w+ down)';
 const TIME = '([\\d.]+ m?s)';
 
-/** A number waits for that many gaps. */
-function play(...steps: (Change | number)[]) {
-  const recording = recordSession(trips, DESIGNS);
-  for (const step of [...steps, { type: 'repair' } as const, 12])
-    if (typeof step === 'number') recording.waitGaps(step);
-    else recording.session.apply(step);
-  return recording;
-}
-
-const plays = [
-  ...range(60).map((seed) => playRandomly(trips, DESIGNS, seed)),
-  // Random play seldom has a long outage, or crashes the site between its two commit messages.
-  play(1.6, { type: 'crash', node: 'site' }, 8),
-  play(1.6, { type: 'cut', link: 'site-airline' }, 8),
-  play(3, { type: 'crash', node: 'hotel' }, 8),
-  play({ type: 'set', slider: 'loss', value: 30 }, 60),
+// Random play seldom has a long outage, or crashes the site between its two commit messages.
+const SCRIPTS: readonly Script[] = [
+  [1.6, crash('site'), 8],
+  [1.6, cut('site-airline'), 8],
+  [3, crash('hotel'), 8],
+  [set('loss', 30), 60],
 ];
-const runs = plays.flatMap(({ runs: recorded }) => recorded.map((run, row) => ({ ...run, row })));
+const runs = playRuns(
+  trips,
+  DESIGNS,
+  60,
+  SCRIPTS.map((script) => [...script, REPAIR, 12]),
+);
 
 const toNumber = (id: string) => Number(id.split('/')[1]);
 const toBooking = (value: Json) => value as TripDisk['booking'];
@@ -85,7 +80,7 @@ function createOracle({ trace }: RecordedRun) {
         ({ sent }) => kinds.split(' ').includes(sent.kind) && [sent.from, sent.to].includes(end as never),
       );
     const startId = find('prepare', 'hotel')?.sent.id ?? Infinity;
-    const ownCrashes = crashes.filter((crash) => crash.id > startId && crash.event <= event);
+    const ownCrashes = crashes.filter((entry) => entry.id > startId && entry.event <= event);
     const findTimer = (name: string) =>
       timers.find(
         (timer) => timer.node === 'site' && timer.name === `${name} ${number}` && timer.event <= event,
@@ -104,7 +99,7 @@ function createOracle({ trace }: RecordedRun) {
         announcement: own.find(({ sent }) => sent.to === node && sent.event === decidedIn),
         isOverdue:
           own.some(({ sent }) => sent.kind === 'inquiry' && sent.from === node) ||
-          ownCrashes.some((crash) => crash.node === node && getHolder(node, crash.event) === number),
+          ownCrashes.some((entry) => entry.node === node && getHolder(node, entry.event) === number),
       };
     });
     return {
@@ -143,7 +138,7 @@ function createOracle({ trace }: RecordedRun) {
   const hasBlockedSale = (number: number) =>
     all.some(({ sent }) => sent.kind === 'busy' && getHolder('airline', sent.event) === number);
   const isAirlineCrash = (event: number) =>
-    crashes.some((crash) => crash.event === event && crash.node === 'airline');
+    crashes.some((entry) => entry.event === event && entry.node === 'airline');
   return {
     readTrip,
     readPurchase,
@@ -200,10 +195,6 @@ function listClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
   const isMissed = (kind: string, node: string, fate: string) =>
     getPart(node)?.announcement?.sent.kind === kind.toLowerCase() &&
     getFate(getPart(node)?.announcement) === fate;
-  const claim = (source: string, holds: (...groups: string[]) => unknown): Claim => [
-    new RegExp(source),
-    (...groups) => expect(holds(...groups)).toBeTruthy(),
-  ];
   const timeout = 'The site aborted after 1 s without the (\\w+)’s vote:';
   const isTimedOut = (trip.timeout?.at ?? 0) - (trip.find('prepare', 'hotel')?.sent.at ?? 0) === 1_000_000;
   return [
@@ -333,32 +324,22 @@ describe('the judge of trips', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    const seen = new Set<string>();
-    const known = new Set(['contended', 'late seat', 'hotel down', 'unknown']);
-    for (const run of runs) {
+    checkOutcomes(runs, ['contended', 'late seat', 'hotel down', 'unknown'], (run) => {
       const oracle = createOracle(run);
-      for (const outcome of run.outcomes.keys()) {
-        const tags = listTags(oracle, outcome);
-        expect([outcome.status, outcome.listTags()]).toEqual([tags[0], tags]);
+      return (outcome) => {
         const { brokenCount, blockedCount } = outcome.moment.facts as TripFacts;
         const event = outcome.moment.view.index;
         expect([brokenCount, blockedCount]).toEqual([oracle.countBroken(event), oracle.countBlocked(event)]);
-        const claims = listClaims(oracle, outcome);
-        checkClaims(outcome.explain().text, claims, seen);
-        for (const tag of tags) seen.add(tag);
-        for (const [pattern] of claims) known.add(pattern.source);
-      }
-    }
-    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
+        return { tags: listTags(oracle, outcome), claims: listClaims(oracle, outcome) };
+      };
+    });
   });
 });
 
 it('says that the delay crosses a limit exactly where trips fail, and how long a commit locks the airline', () => {
   const { min = 0, max = 0, step, describeLimit } = trips.sliders.delay ?? {};
   for (const value of range(min, max + 1, step)) {
-    const { session, runs: recorded, waitGaps } = recordSession(trips, DESIGNS);
-    session.apply({ type: 'set', slider: 'delay', value });
-    waitGaps(12);
+    const { session, runs: recorded } = playScript(trips, DESIGNS, [set('delay', value), 12]);
     const { text = '', isCrossed } = describeLimit?.(session.settings.values) ?? {};
     expect(recorded.flatMap(listFinalOutcomes).some(({ status }) => status === 'error')).toBe(isCrossed);
     const { isCommitted, parts } = createOracle(recorded[1] as RecordedRun).readTrip(1, Infinity);
