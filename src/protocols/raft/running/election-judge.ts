@@ -8,10 +8,10 @@ import type { RaftMessages } from '../types';
 import {
   countNeeded,
   ElectionLog,
+  type ElectionMessage,
   getTerm,
   isYes,
   type Leadership,
-  type LoggedMessage,
 } from './election-log';
 import {
   type Answer,
@@ -43,7 +43,7 @@ export interface ElectionFacts {
 /** The entries that can change a role, a term or a link. */
 const CHANGES: readonly Entry['type'][] = ['persisted', 'crashed', 'restarted', 'command'];
 
-const getRound = ({ sent }: LoggedMessage): number => (sent.body as RaftMessages['Appended']).round;
+const getRound = ({ sent }: ElectionMessage): number => (sent.body as RaftMessages['Appended']).round;
 
 export function createElectionJudge(
   servers: readonly string[],
@@ -107,8 +107,8 @@ export function createElectionJudge(
   }
 
   /** A vote that outlasted a restart has the id of its term, so that it stands beside another design's harm. */
-  function onRefusal(request: LoggedMessage, { at }: Entry): void {
-    const { vote } = request;
+  function onRefusal(request: ElectionMessage, { at }: Entry): void {
+    const { vote } = request.subject;
     if (!vote?.restart || Number(log.winners.get(vote.candidacy.term)?.length) > 1) return;
     report({
       id: `term/${vote.candidacy.term}`,
@@ -134,7 +134,7 @@ export function createElectionJudge(
     request.lateWinner = undefined;
   }
 
-  function onSent(message: LoggedMessage, { attempts, invoked }: Arrival): void {
+  function onSent(message: ElectionMessage, { attempts, invoked }: Arrival): void {
     const { kind, from, body } = message.sent;
     const leadership = log.getServer(from)?.leadership;
     const { delivered } = log;
@@ -150,12 +150,12 @@ export function createElectionJudge(
   }
 
   /** A reply to a later heartbeat confirms a leader too. */
-  function onHeartbeatReply(reply: LoggedMessage, { attempts }: Arrival): void {
+  function onHeartbeatReply(reply: ElectionMessage, { attempts }: Arrival): void {
     const { from, to } = reply.sent;
     const attempt = attempts.find(({ leadership }) => leadership === log.getServer(to)?.leadership);
     if (!attempt || getTerm(reply) !== attempt.leadership.term) return;
     const isNew = attempt.confirmations.every(({ sent }) => sent.from !== from);
-    if (isNew && getRound(reply) >= getRound(attempt.heartbeats[0] as LoggedMessage))
+    if (isNew && getRound(reply) >= getRound(attempt.heartbeats[0] as ElectionMessage))
       attempt.confirmations.push(reply);
   }
 
@@ -184,7 +184,7 @@ export function createElectionJudge(
   return {
     onEntry(entry) {
       const sent = log.add(entry);
-      if (sent?.sent.kind === 'Vote' && !isYes(sent)) onRefusal(log.delivered as LoggedMessage, entry);
+      if (sent?.sent.kind === 'Vote' && !isYes(sent)) onRefusal(log.delivered as ElectionMessage, entry);
       if (entry.type === 'command') onLinkCommand(entry);
       if (CHANGES.includes(entry.type)) updateLeaders(entry);
       if (entry.type === 'persisted' && entry.key === LEADERSHIPS && entry.append)
@@ -193,7 +193,7 @@ export function createElectionJudge(
       else if (!arrival) return;
       else if (sent) onSent(sent, arrival);
       else if (entry.type === 'delivered' && entry.kind === 'Appended')
-        onHeartbeatReply(log.delivered as LoggedMessage, arrival);
+        onHeartbeatReply(log.delivered as ElectionMessage, arrival);
       else if (entry.type === 'completed') onCompleted(entry, arrival);
       else if ((entry.type === 'delivered' || entry.type === 'dropped') && entry.kind === 'request')
         onRequestEnded(arrival);

@@ -1,7 +1,7 @@
 /** Rebuilds the roles, votes and leaderships of some servers from a trace, and keeps only what can still matter. */
 
 import { asMessage } from '#/engine/contracts/selectors';
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Entry, EntryOf } from '#/engine/sim';
 import { LEADERSHIPS, TERM_AND_VOTE } from '../disk';
 import { ELECTION_TIMER } from '../term-and-timers';
@@ -15,23 +15,22 @@ export const countNeeded = (serverCount: number): number => Math.floor(serverCou
 /** A server that lags behind can win an old term later. The winners of this many terms after its own are kept. */
 const KEPT_TERMS = 64;
 
-export interface LoggedMessage {
-  readonly sent: EntryOf<'sent'>;
-  end?: EntryOf<'delivered' | 'dropped'>;
-  reply?: LoggedMessage;
+export type ElectionMessage = LoggedMessage<{
+  /** The election from which its term has spread. Only while it is under way, or each election would keep all earlier ones. */
+  origin?: Candidacy | undefined;
   /** Of a vote request: the receiver's vote in that term, once it has replied. */
   vote?: Vote;
-}
+}>;
 
 export interface Candidacy {
   readonly node: string;
   readonly term: number;
   readonly timeout: Entry;
   /** The heartbeats for this server that were dropped while its timer ran. */
-  readonly missed: readonly LoggedMessage[];
-  readonly requests: LoggedMessage[];
+  readonly missed: readonly ElectionMessage[];
+  readonly requests: ElectionMessage[];
   /** The requests whose votes it has counted, in that order. */
-  readonly granted: LoggedMessage[];
+  readonly granted: ElectionMessage[];
   win?: Entry;
 }
 
@@ -44,7 +43,7 @@ export interface Vote {
 export interface Leadership extends Candidacy {
   win: Entry;
   /** A crash, or the write with which it stepped down, with the message and the election that brought the higher term. */
-  end?: { readonly entry: Entry; readonly news?: LoggedMessage; readonly origin?: Candidacy };
+  end?: { readonly entry: Entry; readonly news?: ElectionMessage; readonly origin?: Candidacy };
 }
 
 export interface LoggedServer {
@@ -57,12 +56,12 @@ export interface LoggedServer {
   candidacy: Candidacy | null;
   leadership: Leadership | null;
   vote: Vote | null;
-  missed: LoggedMessage[];
+  missed: ElectionMessage[];
 }
 
-export const getTerm = ({ sent }: LoggedMessage): number => (sent.body as { term: number }).term;
+export const getTerm = ({ sent }: ElectionMessage): number => (sent.body as { term: number }).term;
 
-export const isYes = (reply: LoggedMessage | undefined): boolean =>
+export const isYes = (reply: ElectionMessage | undefined): boolean =>
   (reply?.sent.body as RaftMessages['Vote'] | undefined)?.voteGranted === true;
 
 export class ElectionLog {
@@ -71,11 +70,12 @@ export class ElectionLog {
   readonly winners = new Map<number, Leadership[]>();
   /** The leadership that ended last. */
   lastEnded: Leadership | null = null;
-  /** The message that is being handled. */
-  delivered: LoggedMessage | null = null;
 
+  private readonly ledger = new Ledger<ElectionMessage['subject']>(
+    ({ from }) => ({ origin: this.getServer(from)?.origin }),
+    ['Vote', 'Appended'],
+  );
   private deliveredOrigin: Candidacy | undefined;
-  private readonly inFlight = new Map<string, { message: LoggedMessage; origin: Candidacy | undefined }>();
 
   constructor(private readonly ids: readonly string[]) {
     this.servers = ids.map((node) => ({
@@ -89,6 +89,11 @@ export class ElectionLog {
     }));
   }
 
+  /** The message that is being handled. */
+  get delivered(): ElectionMessage | undefined {
+    return this.ledger.trigger;
+  }
+
   getServer(node: string | null): LoggedServer | undefined {
     return this.servers[this.ids.indexOf(node ?? '')];
   }
@@ -98,11 +103,11 @@ export class ElectionLog {
   }
 
   /** @returns The message, if the entry sends one. */
-  add(entry: Entry): LoggedMessage | undefined {
-    if (this.delivered?.end?.event !== entry.event) this.delivered = null;
-    if (entry.type === 'sent') return this.onSent(entry);
+  add(entry: Entry): ElectionMessage | undefined {
+    const message = this.ledger.read(entry);
     const server = this.getServer(entry.node);
-    if (entry.type === 'delivered' || entry.type === 'dropped') this.onEnded(entry);
+    if (message?.end) this.onEnded(message, message.end);
+    else if (message) return this.onSent(message);
     else if (server) this.onServerEntry(server, entry);
     return undefined;
   }
@@ -122,7 +127,7 @@ export class ElectionLog {
       server.term = currentTerm;
       server.origin = origin;
       server.vote = null;
-      this.becomeFollower(server, { entry, news: this.delivered as LoggedMessage, origin });
+      this.becomeFollower(server, { entry, news: this.delivered as ElectionMessage, origin });
     } else if (entry.type === 'persisted' && entry.key === LEADERSHIPS && entry.append)
       this.onWin(server, entry);
     else if (entry.type === 'crashed') {
@@ -154,30 +159,19 @@ export class ElectionLog {
         this.winners.delete(term);
   }
 
-  private onSent(sent: EntryOf<'sent'>): LoggedMessage {
-    const message: LoggedMessage = { sent };
+  private onSent(message: ElectionMessage): ElectionMessage {
+    const { sent, trigger: request } = message;
     const sender = this.getServer(sent.from);
-    this.inFlight.set(getMessageKey(sent), { message, origin: sender?.origin });
     if (sent.kind === 'RequestVote') sender?.candidacy?.requests.push(message);
-    if (!sender || !this.delivered || (sent.kind !== 'Vote' && sent.kind !== 'Appended')) return message;
-    const request = this.delivered;
-    request.reply = message;
-    if (sent.kind !== 'Vote' || getTerm(request) !== sender.term) return message;
+    if (sent.kind !== 'Vote' || !sender || !request || getTerm(request) !== sender.term) return message;
     if (isYes(message)) sender.vote = { candidacy: this.deliveredOrigin as Candidacy };
-    if (sender.vote) request.vote = sender.vote;
+    if (sender.vote) request.subject.vote = sender.vote;
     return message;
   }
 
-  private onEnded(end: EntryOf<'delivered' | 'dropped'>): void {
-    const key = getMessageKey(end);
-    const { message, origin } = this.inFlight.get(key) ?? {};
-    if (!message) throw new Error(`The message ${key} was never sent.`);
-    this.inFlight.delete(key);
-    message.end = end;
-    if (end.type === 'delivered') {
-      this.delivered = message;
-      this.deliveredOrigin = origin;
-    }
+  private onEnded(message: ElectionMessage, end: EntryOf<'delivered' | 'dropped'>): void {
+    if (end.type === 'delivered') this.deliveredOrigin = message.subject.origin;
+    message.subject.origin = undefined;
     const receiver = this.getServer(end.to);
     const { kind, body } = asMessage<RaftMessages>(message.sent);
     const request = receiver?.candidacy?.requests.find(({ reply }) => reply === message);

@@ -1,19 +1,26 @@
 import { max, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import { getNodeState } from '#/engine/contracts/selectors';
+import {
+  checkOutcomes,
+  crash,
+  cut,
+  listSeeds,
+  playScript,
+  REPAIR,
+  set,
+} from '#/engine/running/conformance.fixture';
 import type { EndlessRun, KeptOutcome } from '#/engine/running/endless-run';
 import {
   createChangeSource,
   listFinalOutcomes,
   playRandomly,
   type RecordedRun,
-  recordSession,
 } from '#/engine/running/random-play.fixture';
 import type { RunningSystem } from '#/engine/running/running-system';
 import { getLinkId, Session } from '#/engine/running/session';
 import {
   type Claim,
-  checkClaims,
   checkLimit,
   checkOperations,
   parseMs,
@@ -33,14 +40,14 @@ const elections = createElections(3);
 const fiveServers = createElections(5);
 const CLIENT_DELAY_US = 10_000;
 /** In the last, a winner restarts and votes for its rival, which is rare. */
-const SEEDS = [...range(150), 303];
+const SEEDS = [...listSeeds(150), 303];
 const SIZES = [
   { servers: ['S1', 'S2', 'S3'], majority: 2, system: elections, seeds: SEEDS },
   {
     servers: ['S1', 'S2', 'S3', 'S4', 'S5'],
     majority: 3,
     system: fiveServers,
-    seeds: [...range(12), 29, 129],
+    seeds: [...listSeeds(12), 29, 129],
   },
 ];
 /** Of five servers, only S1 reaches both pairs. */
@@ -389,6 +396,32 @@ function listFailureClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
   ];
 }
 
+/** Each tag stands for a sentence, which a claim checks against the trace. */
+const TAG_PATTERNS = [
+  ['forgotten vote', /and forgot/],
+  ['rivals', /each led term/],
+  ['lost heartbeats', /lost heartbeat/],
+  ['split vote', /a split vote/],
+] as const;
+
+function readStatus(oracle: Oracle, outcome: KeptOutcome) {
+  const { servers, changes } = oracle;
+  if (outcome.node === null) {
+    const wins = changes.filter(
+      (entry) =>
+        isWin(entry) && `term/${read(entry).term}` === outcome.id && entry.event <= outcome.moment.view.index,
+    );
+    return { status: wins.length > 1 ? 'wrong' : 'right', listClaims: listTermClaims };
+  }
+  const { answer, arrived } = readRequest(oracle, outcome);
+  const isInTime = answer !== undefined && answer.at + CLIENT_DELAY_US <= outcome.endUs;
+  const terms = servers.map((node) => oracle.getLedTerm(node, isInTime ? answer.id : arrived.id));
+  const metTerm = isInTime ? terms[servers.indexOf(answer.from)] : max(terms.filter((term) => term !== null));
+  const hasRival = terms.filter((term) => term === metTerm).length > 1;
+  const status = isInTime ? 'right' : 'error';
+  return { status: hasRival ? 'wrong' : status, listClaims: isInTime ? listAnswerClaims : listFailureClaims };
+}
+
 describe.each(SIZES)('$servers.length servers under random faults, sliders and repairs', (size) => {
   const { servers, majority, system, seeds } = size;
   const plays = seeds.map((seed) => playRandomly(system, DESIGNS, seed));
@@ -459,66 +492,39 @@ describe.each(SIZES)('$servers.length servers under random faults, sliders and r
   });
 
   it('gives every outcome the status and the sentences that the raw trace supports', () => {
-    const seen = new Set<string>();
-    const patterns = new Set<string>();
-    for (const run of [...plays.flatMap(({ runs }) => runs), ...playRareCases(system)]) {
+    const runs = [...plays.flatMap((play) => play.runs), ...playRareCases(system)];
+    checkOutcomes(runs, ['forgotten vote', 'lost heartbeats', 'split vote', 'rivals'], (run) => {
       // Meeting two leaders of one term is wrong, with or without an answer.
       checkOperations({
         ...run,
         outcomes: new Map([...run.outcomes].filter(([{ status }]) => status !== 'wrong')),
       });
       const oracle = createOracle(run.trace, servers);
-      for (const [outcome, firstText] of run.outcomes) {
-        let listClaims = listTermClaims;
-        if (outcome.node !== null) {
-          const { answer, arrived } = readRequest(oracle, outcome);
-          const isInTime = answer !== undefined && answer.at + CLIENT_DELAY_US <= outcome.endUs;
-          const terms = servers.map((node) => oracle.getLedTerm(node, isInTime ? answer.id : arrived.id));
-          const metTerm = isInTime
-            ? terms[servers.indexOf(answer.from)]
-            : max(terms.filter((term) => term !== null));
-          const hasRival = terms.filter((term) => term === metTerm).length > 1;
-          const status = isInTime ? 'right' : 'error';
-          expect(outcome.status).toBe(hasRival ? 'wrong' : status);
-          listClaims = isInTime ? listAnswerClaims : listFailureClaims;
-        }
-        const claims = listClaims(oracle, outcome);
-        for (const [{ source }] of claims) patterns.add(source);
-        expect(outcome.explain().text).toBe(firstText);
-        expect(firstText.split(/\. /).length).toBeLessThanOrEqual(3);
-        checkClaims(firstText, claims, seen);
-        const [, before, started] = /already in term (\d+),.*? started term (\d+)/.exec(firstText) ?? [];
+      return (outcome) => {
+        const { text } = outcome.explain();
+        expect(text).toBe(run.outcomes.get(outcome));
+        expect(text.split(/\. /).length).toBeLessThanOrEqual(3);
+        const [, before, started] = /already in term (\d+),.*? started term (\d+)/.exec(text) ?? [];
         if (before) expect(Number(before) + 1).toBe(Number(started));
-      }
-    }
-    // Among five servers, random play doesn't make a winner vote for its rival.
-    const expected = [...patterns].filter(
-      (pattern) => system === elections || !pattern.includes('after its win'),
-    );
-    expect(expected.filter((pattern) => !seen.has(pattern))).toEqual([]);
+        const { status, listClaims } = readStatus(oracle, outcome);
+        // Among five servers, random play seldom makes a winner vote for its rival.
+        const isExpected = ([pattern]: Claim) =>
+          system === elections || !pattern.source.includes('after its win') || pattern.test(text);
+        const tags = TAG_PATTERNS.flatMap(([tag, pattern]) => (pattern.test(text) ? tag : []));
+        return { tags: [status, ...tags], claims: listClaims(oracle, outcome).filter(isExpected) };
+      };
+    });
   });
 });
 
 /** Plays what random changes rarely reach: equal timeouts, and no running server. */
 function playRareCases(system: RunningSystem): RecordedRun[] {
-  const { session, runs, waitGaps } = recordSession(system, DESIGNS);
-  waitGaps(3);
-  session.apply({ type: 'set', slider: 'spread', value: 0 });
-  for (const node of Object.keys(system.crashable)) {
-    waitGaps(4);
-    session.apply({ type: 'crash', node });
-  }
-  waitGaps(3);
-  return runs;
+  const crashes = Object.keys(system.crashable).flatMap((node) => [4, crash(node)]);
+  return playScript(system, DESIGNS, [3, set('spread', 0), ...crashes, 3]).runs;
 }
 
 function playForgottenVote(system: RunningSystem, cutLinks: readonly string[]) {
-  const recording = recordSession(system, DESIGNS);
-  recording.waitGaps(3);
-  for (const link of cutLinks) recording.session.apply({ type: 'cut', link });
-  recording.session.apply({ type: 'act', action: 'restart' });
-  recording.waitGaps(4);
-  return recording;
+  return playScript(system, DESIGNS, [3, ...cutLinks.map(cut), { type: 'act', action: 'restart' }, 4]);
 }
 
 it.each(SIZES)('says where the delay crosses the timeouts of $servers.length servers', (size) => {
@@ -531,12 +537,8 @@ it.each(SIZES)('says where the delay crosses the timeouts of $servers.length ser
 });
 
 it('still shows two leaders of one term after all links were cut and healed', () => {
-  const { session, runs, waitGaps } = recordSession(elections, DESIGNS);
-  waitGaps(3);
-  for (const link of elections.cuttable.map(getLinkId)) session.apply({ type: 'cut', link });
-  waitGaps(4);
-  session.apply({ type: 'repair' });
-  waitGaps(30);
+  const cuts = elections.cuttable.map(getLinkId).map(cut);
+  const { session, runs } = playScript(elections, DESIGNS, [3, ...cuts, 4, REPAIR, 30]);
   expect(runs.map((run) => listFinalOutcomes(run).at(-1)?.status)).toEqual(['right', 'right', 'wrong']);
   expect(getFacts(session.runs[2])).toMatchObject({
     doubleTermCount: 1,
@@ -587,10 +589,7 @@ it('elects two leaders by a forgotten vote at the first try, after any faults an
 });
 
 it('shows no harm for two leaders of different terms', () => {
-  const { session, runs, waitGaps } = recordSession(elections, DESIGNS);
-  waitGaps(3);
-  for (const link of ['S1-S2', 'S1-S3']) session.apply({ type: 'cut', link });
-  waitGaps(6);
+  const { session, runs } = playScript(elections, DESIGNS, [3, cut('S1-S2'), cut('S1-S3'), 6]);
   expect(getFacts(session.runs[0])).toMatchObject({
     doubleTermCount: 0,
     leaders: [{ term: 1 }, { term: 2 }],
@@ -599,8 +598,7 @@ it('shows no harm for two leaders of different terms', () => {
 });
 
 it('serves with three of five servers, and not with two', () => {
-  const { session, runs, waitGaps } = recordSession(fiveServers, DESIGNS);
-  waitGaps(3);
+  const { session, runs, waitGaps } = playScript(fiveServers, DESIGNS, [3]);
   const statuses = ['S1', 'S2', 'S3'].map((node) => {
     session.apply({ type: 'crash', node });
     waitGaps(10);

@@ -2,6 +2,7 @@
 
 import { greatest, groups } from 'd3-array';
 import type { Tone } from '#/engine/contracts';
+import { listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { Entry, EntryOf } from '#/engine/sim';
 import { formatCount, formatDuration, formatList } from '#/engine/text';
@@ -9,10 +10,10 @@ import { second } from '#/engine/units';
 import {
   type Candidacy,
   countNeeded,
+  type ElectionMessage,
   getTerm,
   isYes,
   type Leadership,
-  type LoggedMessage,
   type LoggedServer,
   type Vote,
 } from './election-log';
@@ -23,10 +24,10 @@ const RECENT_US = 1.5 * second;
 /** A leader's work on a request: the heartbeats with which it checks that it still leads. */
 export interface Attempt {
   readonly leadership: Leadership;
-  readonly request: LoggedMessage;
-  readonly heartbeats: LoggedMessage[];
+  readonly request: ElectionMessage;
+  readonly heartbeats: ElectionMessage[];
   /** Each server's first reply that counted, while the client waited. */
-  readonly confirmations: LoggedMessage[];
+  readonly confirmations: ElectionMessage[];
 }
 
 /** A request, and what it met at the servers. */
@@ -41,7 +42,7 @@ export interface Arrival {
 
 export interface Answer {
   readonly attempt: Attempt;
-  readonly message: LoggedMessage;
+  readonly message: ElectionMessage;
   /** The other leaders at that moment. */
   readonly others: readonly Leadership[];
 }
@@ -52,7 +53,7 @@ export type FailureTag = 'lost heartbeats' | 'split vote' | 'rivals';
 /** Some sentences, with their part of the lanes. */
 interface Part {
   readonly text: string;
-  readonly messages?: readonly (LoggedMessage | undefined)[];
+  readonly messages?: readonly (ElectionMessage | undefined)[];
   readonly marks?: Explanation['marks'];
   readonly tag?: FailureTag | undefined;
 }
@@ -67,7 +68,7 @@ const mark = ({ node, at }: Pick<Entry, 'at'> & { node: string | null }, label: 
 const markTimeout = ({ timeout }: Candidacy) => mark(timeout, 'times out', 'waiting');
 const markLead = ({ node, term }: Leadership, at: number, tone: Tone = 'stored') =>
   mark({ node, at }, `leads term ${term}`, tone);
-const withReply = (message: LoggedMessage | undefined) => [message, message?.reply];
+const withReply = (message: ElectionMessage | undefined) => [message, message?.reply];
 const listNodes = (servers: readonly Candidacy[]) => formatList(servers.map(({ node }) => node).sort());
 
 function join(parts: readonly Part[]): Explanation {
@@ -75,13 +76,13 @@ function join(parts: readonly Part[]): Explanation {
   const marks = parts.flatMap((part) => part.marks ?? []);
   return {
     text: parts.map(({ text }) => text).join(' '),
-    entries: messages.flatMap((message) => [message?.sent ?? [], message?.end ?? []].flat()),
+    entries: listEntries(messages),
     marks: [...new Map(marks.map((one) => [`${one.node} ${one.at} ${one.label}`, one])).values()],
   };
 }
 
 /** Returns what had become of a message by a later entry, so that a text never changes. */
-function getFate(message: LoggedMessage | undefined, until: Entry) {
+function getFate(message: ElectionMessage | undefined, until: Entry) {
   const end = message?.end;
   if (!end || end.id > until.id) return 'under way';
   return end.type === 'dropped' ? end.reason : 'delivered';
@@ -91,9 +92,10 @@ function getFate(message: LoggedMessage | undefined, until: Entry) {
 type Obstacle = readonly [node: string, ofOne: string, ofSeveral?: string];
 
 /** Finds why a heartbeat or a vote request brought its sender no support. */
-function findObstacle(request: LoggedMessage, until: Entry): Obstacle {
+function findObstacle(request: ElectionMessage, until: Entry): Obstacle {
   const { from, to, kind } = request.sent;
-  const { reply, vote } = request;
+  const { reply } = request;
+  const { vote } = request.subject;
   const isDelivered = getFate(request, until) === 'delivered';
   if (isDelivered && !reply) return [to, '# ignored it as a leader', '# ignored it as leaders'];
   const fate = getFate(isDelivered ? reply : request, until);
@@ -112,7 +114,7 @@ function findObstacle(request: LoggedMessage, until: Entry): Obstacle {
 }
 
 /** Two obstacles are told one by one. Of more, those that are alike are told together. */
-function describeObstacles(requests: readonly LoggedMessage[], until: Entry): string {
+function describeObstacles(requests: readonly ElectionMessage[], until: Entry): string {
   const obstacles = requests.map((request) => findObstacle(request, until));
   return groups(obstacles, ([node, ofOne]) => (requests.length > 2 ? ofOne : node + ofOne))
     .map(([, alike]) => {
@@ -125,7 +127,7 @@ function describeObstacles(requests: readonly LoggedMessage[], until: Entry): st
 
 /** Says who supported a server, although too few did, and what kept the others from it. */
 function describeSupport(
-  requests: readonly LoggedMessage[],
+  requests: readonly ElectionMessage[],
   supporters: readonly string[],
   verb: string,
   until: Entry,
@@ -154,11 +156,14 @@ function describeTwoWinners(first: Leadership, second: Leadership): Part {
   const voter = first.granted.find(({ sent }) => findVote(second, sent.to))?.sent.to ?? '';
   const [earlier, later] = [first, second]
     .flatMap((leader) => findVote(leader, voter) ?? [])
-    .sort((a, b) => Number(a.reply?.sent.id) - Number(b.reply?.sent.id)) as [LoggedMessage, LoggedMessage];
+    .sort((a, b) => Number(a.reply?.sent.id) - Number(b.reply?.sent.id)) as [
+    ElectionMessage,
+    ElectionMessage,
+  ];
   return {
     text: `${voter} voted for ${earlier.sent.from}, restarted, and forgot that vote. So it voted for ${later.sent.from} too.`,
     messages: [earlier, later].flatMap(withReply),
-    marks: [markRestart(earlier.vote?.restart as Entry, earlier), ...wins],
+    marks: [markRestart(earlier.subject.vote?.restart as Entry, earlier), ...wins],
   };
 }
 
@@ -168,12 +173,12 @@ export const explainTwoWinners = (first: Leadership, second: Leadership): Explan
     describeTwoWinners(first, second),
   ]);
 
-const markRestart = (restart: Entry, vote: LoggedMessage | undefined) =>
+const markRestart = (restart: Entry, vote: ElectionMessage | undefined) =>
   mark(restart, restart.at === vote?.reply?.sent.at ? 'votes, then restarts' : 'restarts', 'fault');
 
 /** @param refused A request that its receiver refused after a restart, because it had voted in that term. */
-export function explainSavedVote(refused: LoggedMessage): Explanation {
-  const { candidacy, restart } = refused.vote as Vote;
+export function explainSavedVote(refused: ElectionMessage): Explanation {
+  const { candidacy, restart } = refused.subject.vote as Vote;
   const { from, to } = refused.sent;
   const granted = candidacy.requests.find(({ sent }) => sent.to === to);
   const winner = candidacy.node === to ? 'itself' : candidacy.node;
@@ -291,7 +296,7 @@ function listElectionFailure(candidacy: Candidacy, needed: number, end: Entry): 
       .flatMap(withReply),
     marks: [markTimeout(candidacy)],
   };
-  const rivals = requests.flatMap(({ sent, reply, vote }) =>
+  const rivals = requests.flatMap(({ sent, reply, subject: { vote } }) =>
     vote?.candidacy.node === sent.to && getFate(reply, end) === 'delivered' ? vote.candidacy : [],
   );
   const all = [candidacy, ...rivals];
