@@ -2,7 +2,12 @@ import { definePlayground } from '#/course/author';
 import { takeover } from '#/protocols/failover/running/takeover';
 import curves from './curves.json' with { type: 'json' };
 
-const lost = { type: 'gauge', gauge: 'lost', label: 'saved orders lost' } as const;
+const lost = {
+  type: 'gauge',
+  gauge: 'lost',
+  label: 'saved orders lost',
+  singular: 'saved order lost',
+} as const;
 const wait = { type: 'wait', label: 'until “saved”' } as const;
 const crash = [{ type: 'crash', node: 'A' }] as const;
 

@@ -35,6 +35,8 @@ export interface TakeoverFacts {
   readonly orders: readonly { readonly id: number; readonly state: ShownState }[];
   /** The orders of the latest event with outcomes, oldest first. The table can't show all of them. */
   readonly decided: { readonly state: ShownState; readonly ids: readonly number[] };
+  /** The orders that a failover lost last, oldest first. */
+  readonly lostIds: readonly number[];
   readonly waitingCount: number;
   readonly lostCount: number;
 }
@@ -97,6 +99,7 @@ export function createTakeoverJudge(
   let check: Check | undefined;
   let promotion: Check | undefined;
   let lostCount = 0;
+  let lostIds: readonly number[] = [];
   let event = 0;
   let decidedEvent = 0;
   let decided: TakeoverFacts['decided'] = { state: 'saved', ids: [] };
@@ -125,6 +128,7 @@ export function createTakeoverJudge(
         ids: [...(decidedEvent === event ? decided.ids : []), order.id],
       };
       decidedEvent = event;
+      if (state === 'lost') lostIds = decided.ids;
     }
     // The end gives the customer's wait. But a loss that has left the strip is shown at its end, so that must be now.
     const endUs = nowUs - startUs < KEPT_GAPS * GAP_US ? (order.confirmation?.at ?? nowUs) : nowUs;
@@ -289,6 +293,7 @@ export function createTakeoverJudge(
       primary: current.primary,
       orders: listShown().map((order) => ({ id: order.id, state: getShownState(order) })),
       decided,
+      lostIds,
       waitingCount: pending.length,
       lostCount,
     }),

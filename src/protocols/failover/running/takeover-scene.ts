@@ -96,11 +96,11 @@ function drawShop({ orders, waitingCount }: TakeoverFacts, run: SceneRun): Mark[
 
 const DECIDED_TONES = { saved: 'ok', lost: 'failed', waiting: 'waiting', rejected: 'waiting' } as const;
 
-/** Names the orders that an explanation can be about, and that have no cell in the shop's row. */
-function drawDecided({ orders, decided }: TakeoverFacts): Mark[] {
-  const ids = decided.ids.filter(
-    (id) => !orders.some((order) => order.id === id && order.state !== 'waiting'),
-  );
+/** Names the orders that an explanation can be about, or else the latest lost ones, if the shop's row has no cell for them. */
+function drawDecided({ orders, decided, lostIds }: TakeoverFacts): Mark[] {
+  const lacksCell = (id: number) => !orders.some((order) => order.id === id && order.state !== 'waiting');
+  const named = decided.ids.some(lacksCell) ? decided : ({ state: 'lost', ids: lostIds } as const);
+  const ids = named.ids.filter(lacksCell);
   const [first, last] = [ids[0], ids.at(-1)];
   if (first === undefined || last === undefined) return [];
   const span = first === last ? `#${first}` : `#${first}–${last}`;
@@ -111,8 +111,8 @@ function drawDecided({ orders, decided }: TakeoverFacts): Mark[] {
       at: [TABLE_X + SHOWN_ORDERS * CELL_WIDTH - 2, SHOP_ROW_Y + 24],
       align: 'end',
       size: 14,
-      text: `${count}${span} ${decided.state}`,
-      tone: DECIDED_TONES[decided.state],
+      text: `${count}${span} ${named.state}`,
+      tone: DECIDED_TONES[named.state],
     },
   ];
 }

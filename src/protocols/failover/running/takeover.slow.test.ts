@@ -244,7 +244,7 @@ function readOutcome(run: ReturnType<typeof readRun>, outcome: KeptOutcome, row:
   const waitingIds = range(1, invoked.length + 1).filter(
     (other) => run.placed.has(other) && !savedIds.includes(other),
   );
-  const facts: Omit<TakeoverFacts, 'decided'> = {
+  const facts: Omit<TakeoverFacts, 'decided' | 'lostIds'> = {
     primary: failovers.at(-1)?.node ?? 'A',
     orders: [
       ...savedIds.map((other) => ({ id: other, state: lostIds.includes(other) ? 'lost' : 'saved' }) as const),
@@ -320,7 +320,8 @@ describe('the judge of takeovers', () => {
       const history = readRun(run);
       return (outcome) => {
         const { tags, claims, facts, confirmedAt } = readOutcome(history, outcome, run.row);
-        const { decided: _, ...shown } = outcome.moment.facts as TakeoverFacts;
+        const { decided: _, lostIds, ...shown } = outcome.moment.facts as TakeoverFacts;
+        expect(lostIds.filter((id) => !history.lost.has(id))).toEqual([]);
         expect(shown).toEqual(facts);
         if (outcome.node) expect(outcome.endUs).toBe(confirmedAt ?? outcome.moment.view.at);
         for (const database of getRoleNodes(outcome.moment.view, 'database')) {
@@ -379,6 +380,11 @@ it('shows each outcome’s order on the stage of its moment, and names no order 
     }
   }
   expect([...named].sort()).toEqual(['lost', 'rejected', 'saved', 'waiting']);
+});
+
+it('still names a lost order after it has left the table', () => {
+  const [outcome] = play(crash('A'), 12).runs.map((run) => listFinalOutcomes(run).at(-1));
+  expect(readStage(outcome as KeptOutcome).state).toBe('lost');
 });
 
 it('rejects no order at the longest copy delay, even if only C stores the copies', () => {
