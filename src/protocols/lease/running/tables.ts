@@ -55,10 +55,10 @@ const setDuration = (param: string): Pick<Slider, 'format' | 'getCommands'> => (
   getCommands: (durationMs) => [{ verb: 'set', param, value: durationMs * ms }],
 });
 
-const readCount = (value: number): Reading => ({
+const readCount = (value: number, tone: Reading['tone'] = 'waiting'): Reading => ({
   value,
   text: String(value),
-  tone: value > 0 ? 'waiting' : 'plain',
+  tone: value > 0 ? tone : 'plain',
 });
 
 export const tables: RunningSystem<TablesFacts, TablesTag> = {
@@ -74,7 +74,12 @@ export const tables: RunningSystem<TablesFacts, TablesTag> = {
     { label: 'Nora', nodes: ['nora'] },
     { label: 'Bob', nodes: ['bob'] },
   ],
-  statusNames: { right: 'yes or taken', error: 'error', unknown: 'no answer', wrong: 'booked twice' },
+  statusNames: {
+    right: 'told “yes” or “taken”',
+    error: 'booking failed',
+    unknown: 'no answer',
+    wrong: 'booked twice',
+  },
   // Two of the longest leases fit into a gap, so the tables never overlap.
   gapUs: 5 * second,
   recentCount: 2,
@@ -85,6 +90,8 @@ export const tables: RunningSystem<TablesFacts, TablesTag> = {
       afterUs: turn * 50 * ms,
     })),
   gauges: {
+    // A count of wrong outcomes would blame a double booking on one of its two guests.
+    double: { isTotal: true, read: ({ doubleCount }) => readCount(doubleCount, 'failed') },
     refused: { isTotal: true, read: ({ refusedCount }) => readCount(refusedCount) },
     empty: { isTotal: true, read: ({ emptyCount }) => readCount(emptyCount) },
   },
@@ -116,7 +123,7 @@ export const tables: RunningSystem<TablesFacts, TablesTag> = {
       },
     },
     loss: {
-      label: 'Loss to B',
+      label: 'Storage’s replies to B lost',
       min: 0,
       max: 100,
       step: 25,
