@@ -20,12 +20,13 @@ import {
   explainFailure,
   explainSavedVote,
   explainTwoWinners,
-  type FailureTag,
-  listFailureTags,
 } from './explain-election';
 
-/** `forgotten vote`: a term has two winners, because a server voted for both. */
-export type ElectionTag = Status | FailureTag | 'forgotten vote';
+/**
+ * `forgotten vote`: a term has two winners, because a server voted for both.
+ * `no leader`: no server led when the request arrived.
+ */
+export type ElectionTag = Status | 'forgotten vote' | 'no leader';
 
 export interface ElectionFacts {
   /** The servers that believe that they lead. */
@@ -176,7 +177,7 @@ export function createElectionJudge(
       startUs: request.invoked.at,
       endUs: end.at,
       status,
-      listTags: () => (given ? [status] : [status, ...listFailureTags(request, newest, end)]),
+      listTags: () => (newest ? [status] : [status, 'no leader']),
       explain: () => (given ? explainAnswer(request, given) : explainFailure(request, newest, end)),
     });
   }

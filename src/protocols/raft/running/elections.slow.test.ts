@@ -8,6 +8,7 @@ import {
   listSeeds,
   playScript,
   REPAIR,
+  restart,
   set,
 } from '#/engine/running/conformance.fixture';
 import type { EndlessRun, KeptOutcome } from '#/engine/running/endless-run';
@@ -39,10 +40,8 @@ const DESIGNS = [{ params: {} }, { params: { mutant: 'forgets-vote' } }, { param
 const elections = createElections(3);
 const fiveServers = createElections(5);
 const CLIENT_DELAY_US = 10_000;
-/** In the last, a winner restarts and votes for its rival, which is rare. */
-const SEEDS = [...listSeeds(150), 303];
 const SIZES = [
-  { servers: ['S1', 'S2', 'S3'], majority: 2, system: elections, seeds: SEEDS },
+  { servers: ['S1', 'S2', 'S3'], majority: 2, system: elections, seeds: listSeeds(150) },
   {
     servers: ['S1', 'S2', 'S3', 'S4', 'S5'],
     majority: 3,
@@ -52,6 +51,8 @@ const SIZES = [
 ];
 /** Of five servers, only S1 reaches both pairs. */
 const BETWEEN_PAIRS = ['S2-S4', 'S2-S5', 'S3-S4', 'S3-S5'];
+/** S2 wins term 2, restarts, and then gets S3's request for that term. Random play seldom reaches that. */
+const WINNER_VOTES_AGAIN = [3, cut('S1-S3'), cut('S2-S3'), crash('S1'), restart('S1'), 1.25, crash('S2'), restart('S2'), REPAIR, 4];
 
 type Fields = { term: number; currentTerm: number; voteGranted?: boolean; success?: boolean };
 const read = (entry: Entry | undefined) =>
@@ -399,9 +400,7 @@ function listFailureClaims(oracle: Oracle, outcome: KeptOutcome): Claim[] {
 /** Each tag stands for a sentence, which a claim checks against the trace. */
 const TAG_PATTERNS = [
   ['forgotten vote', /and forgot/],
-  ['rivals', /each led term/],
-  ['lost heartbeats', /lost heartbeat/],
-  ['split vote', /a split vote/],
+  ['no leader', /No server led/],
 ] as const;
 
 function readStatus(oracle: Oracle, outcome: KeptOutcome) {
@@ -426,6 +425,7 @@ describe.each(SIZES)('$servers.length servers under random faults, sliders and r
   const { servers, majority, system, seeds } = size;
   const plays = seeds.map((seed) => playRandomly(system, DESIGNS, seed));
   if (system === fiveServers) plays.push(playForgottenVote(fiveServers, BETWEEN_PAIRS));
+  else plays.push(playScript(elections, DESIGNS, WINNER_VOTES_AGAIN));
 
   it('reports harm for exactly the terms in which the spec finds two leaders', () => {
     const counts = DESIGNS.map(() => 0);
@@ -493,7 +493,7 @@ describe.each(SIZES)('$servers.length servers under random faults, sliders and r
 
   it('gives every outcome the status and the sentences that the raw trace supports', () => {
     const runs = [...plays.flatMap((play) => play.runs), ...playRareCases(system)];
-    checkOutcomes(runs, ['forgotten vote', 'lost heartbeats', 'split vote', 'rivals'], (run) => {
+    checkOutcomes(runs, ['forgotten vote', 'no leader'], (run) => {
       // Meeting two leaders of one term is wrong, with or without an answer.
       checkOperations({
         ...run,

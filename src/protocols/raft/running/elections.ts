@@ -8,11 +8,11 @@ import type { Reading, RunningSystem } from '#/engine/running/running-system';
 import { adapt, constantLatency, link } from '#/engine/scenario/builders';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { type Command, defineProtocol, type Entry, type Micros, nodeId } from '#/engine/sim';
-import { formatCount } from '#/engine/text';
 import { ms, second } from '#/engine/units';
 import { DEFAULT_PARAMS, raft } from '..';
 import lessonScenario from '../scenarios/raft';
 import { server } from '../server';
+import { ELECTION_TIMER } from '../term-and-timers';
 import type { RaftDisk, RaftMessages, RaftParams } from '../types';
 import { createElectionJudge, type ElectionFacts, type ElectionTag } from './election-judge';
 import type { ServerCount } from './election-log';
@@ -23,12 +23,24 @@ import { probe } from './probe';
 const TIMEOUT_MS = 1000;
 const CLIENT_DELAY_US = 10 * ms;
 const DEFAULT_DELAY_MS = 150;
+/** S1's first vote requests then arrive before any other timeout. */
+const FIRST_TIMEOUT_US = 800 * ms;
 /** The first election is over by then. */
 const FIRST_REQUEST = 2;
 /** Longer than the longest election timeout and any round trip that lets Alice get an answer. */
 const HEAD_START_MS = 4000;
-/** With these, S1 is the only leader of term 1 in every design. Of three, the servers first draw 1,005, 1,241 and 1,650 ms. */
+/** Of three, S2 and S3 first draw timeouts of 1,241 and 1,650 ms, so the first crash brings no split vote. */
 const SEEDS: Readonly<Record<ServerCount, number>> = { 3: 870, 5: 337 };
+
+/** With any seed, S1 is the only leader of term 1 in every design. */
+const electingServer: typeof server = {
+  ...server,
+  init(ctx) {
+    const state = server.init(ctx);
+    if (ctx.self === 'S1' && state.currentTerm === 0) ctx.after(ELECTION_TIMER, FIRST_TIMEOUT_US);
+    return state;
+  },
+};
 
 const reboot = (node: string): Command[] => [
   { verb: 'crash', node: nodeId(node), disk: 'kept' },
@@ -47,7 +59,7 @@ const isVoteGiven = (entry: Entry): boolean =>
 
 function readLeaderless({ leaderlessUs, leaderlessFromUs }: ElectionFacts, nowUs: Micros): Reading {
   const value = Math.round((leaderlessUs + nowUs - (leaderlessFromUs ?? nowUs)) / (100 * ms)) / 10;
-  const text = `${value < 100 ? value : Math.round(value)} s`;
+  const text = String(value < 100 ? value : Math.round(value));
   return { value, text, tone: leaderlessFromUs === null ? 'plain' : 'waiting' };
 }
 
@@ -68,7 +80,7 @@ export function createElections(serverCount: ServerCount): RunningSystem<Electio
         name: raft.protocol.name,
         assumes: raft.protocol.assumes,
         params: DEFAULT_PARAMS,
-        roles: { client: probe, server },
+        roles: { client: probe, server: electingServer },
       }),
     },
     scenario: adapt(lessonScenario, {
@@ -99,15 +111,16 @@ export function createElections(serverCount: ServerCount): RunningSystem<Electio
     lanes: ['alice', ...servers],
     nameMessage,
     clientGroups: [{ label: 'Alice', nodes: ['alice'] }],
-    statusNames: { right: 'fine', error: 'no answer', wrong: 'two leaders in one term' },
+    statusNames: { right: 'answered', error: 'no answer', wrong: 'two leaders in one term' },
     gapUs: second,
     recentCount: 10,
     getRequests: (index) => (index < FIRST_REQUEST ? [] : [{ node: 'alice', op: { f: 'read' } }]),
     gauges: {
       doubleTerms: {
+        isTotal: true,
         read: ({ doubleTermCount: value }) => ({
           value,
-          text: formatCount(value, 'term'),
+          text: String(value),
           tone: value > 0 ? 'failed' : 'plain',
         }),
       },

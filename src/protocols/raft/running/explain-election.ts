@@ -47,15 +47,11 @@ export interface Answer {
   readonly others: readonly Leadership[];
 }
 
-/** `lost heartbeats`: they made a running leader step down. `rivals`: the request met two leaders of one term. */
-export type FailureTag = 'lost heartbeats' | 'split vote' | 'rivals';
-
 /** Some sentences, with their part of the lanes. */
 interface Part {
   readonly text: string;
   readonly messages?: readonly (ElectionMessage | undefined)[];
   readonly marks?: Explanation['marks'];
-  readonly tag?: FailureTag | undefined;
 }
 
 const mark = ({ node, at }: Pick<Entry, 'at'> & { node: string | null }, label: string, tone: Tone) => ({
@@ -247,7 +243,6 @@ function describeEnd({ node, term, end }: Leadership): Part {
     text: `${origin.node}${earlier} timed out${cause} and started term ${origin.term}, so ${node} stepped down.`,
     messages: [...(isLost && isRecent ? missed : []), news],
     marks: [...(isRecent ? [markTimeout(origin)] : []), mark(entry, 'steps down', 'waiting')],
-    tag: isLost ? 'lost heartbeats' : undefined,
   };
 }
 
@@ -264,7 +259,6 @@ function listLeaderFailure({ attempts, invoked, servers }: Arrival, attempt: Att
       ...rivals.map((rival) => markLead(rival, invoked.at, hasRivals ? 'failed' : 'stored')),
       mark(end, 'gives up', 'waiting'),
     ],
-    tag: hasRivals ? 'rivals' : undefined,
   };
   if (leadership.end && leadership.end.entry.id < end.id) return [lead, describeEnd(leadership)];
   const supporters = confirmations.slice(0, needed - 1).map(({ sent }) => sent.from);
@@ -312,7 +306,6 @@ function listElectionFailure(candidacy: Candidacy, needed: number, end: Entry): 
       rival.requests.filter(({ sent }) => sent.to === node).flatMap(withReply),
     ),
     marks: rivals.map(markTimeout),
-    tag: 'split vote',
   };
   return [asked, split];
 }
@@ -365,6 +358,3 @@ function listFailureParts(arrival: Arrival, attempt: Attempt | undefined, end: E
 /** @param attempt That of the leader with the highest term, if the request met a leader. */
 export const explainFailure = (arrival: Arrival, attempt: Attempt | undefined, end: Entry): Explanation =>
   join(listFailureParts(arrival, attempt, end));
-
-export const listFailureTags = (arrival: Arrival, attempt: Attempt | undefined, end: Entry): FailureTag[] =>
-  listFailureParts(arrival, attempt, end).flatMap(({ tag }) => tag ?? []);

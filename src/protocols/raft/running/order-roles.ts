@@ -13,6 +13,8 @@ import type { TermAndVote } from '../types';
 export const TIMEOUT_US = second;
 /** Each request sends heartbeats too, and requests are 500 ms apart. */
 const HEARTBEAT_US = 510 * ms;
+/** With any seed, S1's first vote requests then arrive before any other timeout. */
+const FIRST_TIMEOUT_US = 800 * ms;
 /** A leader ignores new orders while it has this many uncommitted entries. */
 export const MAX_UNCOMMITTED = 3;
 /** A log keeps this many entries before its last committed one, for the scene. */
@@ -194,6 +196,7 @@ export const orderServer: OrderRole<OrderState> = {
   init(ctx) {
     const state: OrderState = { role: 'follower', timeoutUs: 0, round: 0, pending: [] };
     drawTimeout(ctx, state);
+    if (ctx.self === 'S1' && getTerm(ctx) === 0) ctx.after(ELECTION_TIMER, FIRST_TIMEOUT_US);
     return state;
   },
   onMessage(ctx, state, { kind, from, body }) {

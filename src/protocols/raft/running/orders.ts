@@ -50,10 +50,10 @@ function restartAfterSaving(entry: Entry): Command[] {
   ];
 }
 
-const readCount = (value: number, tone: Reading['tone']): Reading => ({
+const readHarm = (value: number): Reading => ({
   value,
   text: String(value),
-  tone: value > 0 ? tone : 'plain',
+  tone: value > 0 ? 'failed' : 'plain',
 });
 
 export const orders: RunningSystem<OrderFacts, OrderTag> = {
@@ -85,7 +85,7 @@ export const orders: RunningSystem<OrderFacts, OrderTag> = {
     }),
   },
   scenario: adapt(lessonScenario, {
-    // S1, S2 and S3 first draw 1,005, 1,241 and 1,650 ms. So S1 wins term 1, and after its restart S2 wins term 2.
+    // S2 and S3 first draw timeouts of 1,241 and 1,650 ms, so S2 follows S1 without a split vote.
     seed: 870,
     nodes: lessonScenario.nodes.filter(({ id }) => [...SERVERS, ...CLIENTS].includes(id)),
     links: [
@@ -106,7 +106,12 @@ export const orders: RunningSystem<OrderFacts, OrderTag> = {
     { label: 'Alice', nodes: ['alice'] },
     { label: 'Bob', nodes: ['bob'] },
   ],
-  statusNames: { right: 'fine', error: 'no answer', unknown: 'maybe saved', wrong: 'skipped or stale' },
+  statusNames: {
+    right: 'answered',
+    error: 'no answer, no effect',
+    unknown: 'no answer, maybe saved',
+    wrong: 'order skipped, or stale read',
+  },
   gapUs: second,
   recentCount: 5,
   getRequests: (index) =>
@@ -120,11 +125,8 @@ export const orders: RunningSystem<OrderFacts, OrderTag> = {
     restart: { label: 'Restart the leader after “saved”', requests: [], react: restartAfterSaving },
   },
   gauges: {
-    harm: {
-      isTotal: true,
-      read: ({ skippedCount, staleCount }) => readCount(skippedCount + staleCount, 'failed'),
-    },
-    unanswered: { isTotal: true, read: ({ timeoutCount }) => readCount(timeoutCount, 'waiting') },
+    skipped: { isTotal: true, read: ({ skippedCount }) => readHarm(skippedCount) },
+    stale: { isTotal: true, read: ({ staleCount }) => readHarm(staleCount) },
   },
   sliders: {
     loss: createLossSlider(SERVER_LINKS),
