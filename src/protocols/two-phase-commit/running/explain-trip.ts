@@ -47,8 +47,6 @@ export interface Trip {
   readonly faults: Set<string>;
   /** Whether the site crashed after its decision, and before it told the airline. */
   isInterrupted?: boolean;
-  /** Whether a purchase has timed out while it waited for this trip's lock. */
-  hasBlockedSale?: boolean;
   /** Its latest outcome's status and text. */
   summary?: string;
 }

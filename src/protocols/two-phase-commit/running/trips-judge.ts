@@ -9,10 +9,10 @@ import { getNumber, ITEMS, LOCK_TIMEOUT_US, type Participant, type TripDisk } fr
 
 /**
  * `contended`: a trip got a no vote because of the lock of another trip, and neither met a fault.
- * `late seat`: a trip is booked in full, after its lock has blocked a purchase.
- * `hotel down`: the lock's trip timed out without the hotel's vote, and its only fault was that the hotel was down.
+ * `blocked`: a purchase has timed out while it waited for the lock.
+ * `unlocked`: a purchase found no lock, although the site was down.
  */
-export type TripTag = Status | 'contended' | 'late seat' | 'hotel down';
+export type TripTag = Status | 'contended' | 'blocked' | 'unlocked';
 
 export interface TripFacts {
   readonly brokenCount: number;
@@ -45,8 +45,7 @@ function getStatus(trip: Trip): Status | undefined {
   return isCommitted ? 'right' : 'error';
 }
 
-function listTags({ ending, parts, faults, hasBlockedSale }: Trip, status: Status): TripTag[] {
-  if (status === 'right' && hasBlockedSale) return [status, 'late seat'];
+function listTags({ ending, parts, faults }: Trip, status: Status): TripTag[] {
   const isContended = ending?.type === 'no' && faults.size === 0 && !parts[ending.voter].blocker?.hasFault;
   return isContended ? [status, 'contended'] : [status];
 }
@@ -56,6 +55,7 @@ export function createTripsJudge(report: (outcome: Outcome<TripTag>) => void): R
   const purchases = new Map<number, Purchase>();
   const ledger = new Ledger(({ body }) => body as number, ['commit', 'abort']);
   const holders: Partial<Record<Participant, Trip | undefined>> = {};
+  let isSiteDown = false;
   let facts: TripFacts = { brokenCount: 0, blockedCount: 0, broken: null, isBenServed: true };
 
   function end(
@@ -106,27 +106,19 @@ export function createTripsJudge(report: (outcome: Outcome<TripTag>) => void): R
         : 'Ben’s request found the airline down.';
       const text = reply ? 'No trip held the airline’s lock, so Ben got a seat at once.' : failure;
       const marks = holder ? [{ node: 'airline', at, label: 'crash', tone: 'fault' } as const] : [];
-      return end(invoked, at, [reply ? 'right' : 'error'], () => ({
+      const tags: TripTag[] = [reply ? 'right' : 'error'];
+      if (reply && isSiteDown) tags.push('unlocked');
+      return end(invoked, at, tags, () => ({
         text,
         marks,
         entries: listOwnEntries(),
       }));
     }
-    holder.hasBlockedSale ||= isBlocked;
     const lockText = isBlocked
       ? `The airline still kept its lock for #${holder.number}, so Ben got no seat in ${formatDuration(LOCK_TIMEOUT_US)}.`
       : `Ben waited ${formatDuration(at - (request?.end?.at ?? 0))} for the lock of #${holder.number}, and got a seat.`;
     const explainHolder = explainTrip(holder, holder.parts.airline, lockText);
-    const { ending, faults } = holder;
-    const tags: TripTag[] = [isBlocked ? 'error' : 'right'];
-    if (
-      isBlocked &&
-      ending?.type === 'timeout' &&
-      holder.parts.hotel.prepare?.end?.type === 'dropped' &&
-      [...faults].join() === 'hotel'
-    )
-      tags.push('hotel down');
-    end(invoked, at, tags, () => {
+    end(invoked, at, isBlocked ? ['error', 'blocked'] : ['right'], () => {
       const explanation = explainHolder();
       return { ...explanation, entries: [...explanation.entries, ...listOwnEntries()] };
     });
@@ -215,6 +207,8 @@ export function createTripsJudge(report: (outcome: Outcome<TripTag>) => void): R
   return {
     onEntry(entry) {
       const message = ledger.read(entry);
+      if (entry.node === 'site' && (entry.type === 'crashed' || entry.type === 'restarted'))
+        isSiteDown = entry.type === 'crashed';
       if (message?.end) onEnded(message, message.end);
       else if (message) onSent(message);
       else if (entry.type === 'invoked') onInvoked(entry);

@@ -33,9 +33,9 @@ const TIME = '([\\d.]+ m?s)';
 
 // Random play seldom has a long outage, or crashes the site between its two commit messages.
 const SCRIPTS: readonly Script[] = [
-  [1.6, crash('site'), 8],
-  [1.6, cut('site-airline'), 8],
-  [3, crash('hotel'), 8],
+  [2.6, crash('site'), 8],
+  [2.6, cut('site-airline'), 8],
+  [4, crash('hotel'), 8],
   [set('loss', 30), 60],
 ];
 const runs = playRuns(
@@ -135,8 +135,10 @@ function createOracle({ trace }: RecordedRun) {
     ).length;
   const countBlocked = (event: number) =>
     all.filter(({ sent }) => sent.kind === 'busy' && sent.event <= event).length;
-  const hasBlockedSale = (number: number) =>
-    all.some(({ sent }) => sent.kind === 'busy' && getHolder('airline', sent.event) === number);
+  const outages = trace.filter(
+    ({ type, node }) => node === 'site' && (type === 'crashed' || type === 'restarted'),
+  );
+  const isSiteDown = (event: number) => outages.findLast((entry) => entry.event <= event)?.type === 'crashed';
   const isAirlineCrash = (event: number) =>
     crashes.some((entry) => entry.event === event && entry.node === 'airline');
   return {
@@ -145,7 +147,7 @@ function createOracle({ trace }: RecordedRun) {
     getHolder,
     countBroken,
     countBlocked,
-    hasBlockedSale,
+    isSiteDown,
     isAirlineCrash,
     bookings,
     commits,
@@ -160,20 +162,17 @@ function readOutcome(oracle: Oracle, { id, node, moment }: KeptOutcome) {
 }
 
 function listTags(oracle: Oracle, outcome: KeptOutcome): string[] {
-  const { purchase, trip } = readOutcome(oracle, outcome);
+  const { event, purchase, trip } = readOutcome(oracle, outcome);
   if (purchase) {
     const kind = purchase.reply?.sent.kind;
-    if (kind !== 'busy') return [kind ? 'right' : 'error'];
-    const isHotelDown =
-      trip.timeout && trip.find('prepare', 'hotel')?.fate === 'receiver down' && trip.faults.size === 1;
-    return isHotelDown ? ['error', 'hotel down'] : ['error'];
+    if (kind !== 'sold') return kind ? ['error', 'blocked'] : ['error'];
+    return !purchase.holder && oracle.isSiteDown(event) ? ['right', 'unlocked'] : ['right'];
   }
   const statuses = trip.parts.map(({ status }) => status);
   if (trip.isCommitted && statuses.includes('gave up')) return ['wrong'];
   if (statuses.includes('prepared'))
     return [trip.parts.some(({ isOverdue }) => isOverdue) ? 'unknown' : 'open'];
-  if (statuses.join() === 'committed,committed')
-    return oracle.hasBlockedSale(trip.number) ? ['right', 'late seat'] : ['right'];
+  if (statuses.join() === 'committed,committed') return ['right'];
   if (statuses.includes('committed')) return ['split'];
   const vote = trip.noVote?.sent;
   const blocker = vote && oracle.readTrip(oracle.getHolder(vote.from, vote.event) ?? 0, vote.event);
@@ -324,7 +323,7 @@ describe('the judge of trips', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    checkOutcomes(runs, ['contended', 'late seat', 'hotel down', 'unknown'], (run) => {
+    checkOutcomes(runs, ['contended', 'blocked', 'unlocked', 'unknown'], (run) => {
       const oracle = createOracle(run);
       return (outcome) => {
         const { brokenCount, blockedCount } = outcome.moment.facts as TripFacts;
@@ -334,6 +333,13 @@ describe('the judge of trips', () => {
       };
     });
   });
+});
+
+it('breaks at most one trip in a crash of the site, and none at most moments', () => {
+  const counts = range(2, 4, 1 / 8).map(
+    (gaps) => playScript(trips, DESIGNS.slice(0, 1), [gaps, crash('site'), 12]).session.runs[0]?.wrongCount,
+  );
+  expect(counts.toSorted()).toEqual([...Array(13).fill(0), ...Array(3).fill(1)]);
 });
 
 it('says that the delay crosses a limit exactly where trips fail, and how long a commit locks the airline', () => {

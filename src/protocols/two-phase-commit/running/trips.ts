@@ -6,7 +6,7 @@ import type { Reading, RunningSystem, SliderValues } from '#/engine/running/runn
 import { adapt, constantLatency, link } from '#/engine/scenario/builders';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { defineProtocol } from '#/engine/sim';
-import { formatCount, formatDuration } from '#/engine/text';
+import { formatDuration } from '#/engine/text';
 import { ms } from '#/engine/units';
 import { twoPhaseCommit } from '..';
 import lessonScenario from '../scenarios/two-phase-commit';
@@ -23,7 +23,7 @@ import {
 import { createTripsJudge, type TripFacts, type TripTag } from './trips-judge';
 import { tripsScene } from './trips-scene';
 
-/** Nora and Ben take turns, so a trip begins in every second gap. */
+/** Ben and Nora take turns. A playground opens after an even number of gaps, and so in the middle of a trip. */
 const GAP_US = 500 * ms;
 const DELAY_MS = 320;
 const CUSTOMER_LATENCY = constantLatency(60 * ms);
@@ -54,9 +54,9 @@ const labels = defineLabels<TripMessages, TripDisk>({
   timers: { timeout: TIMEOUT, send: 'send timer', retry: 'retry timer', 'give-up': 'give-up timer' },
 });
 
-const readCount = (value: number, noun: string, tone: Reading['tone']): Reading => ({
+const readCount = (value: number, tone: Reading['tone']): Reading => ({
   value,
-  text: formatCount(value, noun),
+  text: String(value),
   tone: value > 0 ? tone : 'plain',
 });
 
@@ -102,24 +102,24 @@ export const trips: RunningSystem<TripFacts, TripTag> = {
     { label: 'Nora', nodes: ['nora'] },
     { label: 'Ben', nodes: ['ben'] },
   ],
-  statusNames: { right: 'booked', unknown: 'in doubt', error: 'not booked', wrong: 'broken' },
+  statusNames: { right: 'booked', unknown: 'trip in doubt', error: 'not booked', wrong: 'trip broken' },
   gapUs: GAP_US,
   recentCount: 4,
   getRequests: (index) => [
-    index % 2 === 0
+    index % 2 === 1
       ? { node: 'nora', op: { f: 'book', value: 'trip' } }
       : { node: 'ben', op: { f: 'buy', value: 'seat' } },
   ],
   actions: {},
   gauges: {
-    broken: { isTotal: true, read: ({ brokenCount }) => readCount(brokenCount, 'trip', 'failed') },
-    blocked: { isTotal: true, read: ({ blockedCount }) => readCount(blockedCount, 'sale', 'waiting') },
+    broken: { isTotal: true, read: ({ brokenCount }) => readCount(brokenCount, 'failed') },
+    blocked: { isTotal: true, read: ({ blockedCount }) => readCount(blockedCount, 'waiting') },
   },
   sliders: {
     loss: createLossSlider(SERVER_LINKS),
     // No value makes a lock end exactly when the next trip or a timeout comes.
     delay: {
-      label: 'Delay',
+      label: 'Link delay',
       min: 120,
       max: 620,
       step: 100,
