@@ -52,7 +52,18 @@ const SIZES = [
 /** Of five servers, only S1 reaches both pairs. */
 const BETWEEN_PAIRS = ['S2-S4', 'S2-S5', 'S3-S4', 'S3-S5'];
 /** S2 wins term 2, restarts, and then gets S3's request for that term. Random play seldom reaches that. */
-const WINNER_VOTES_AGAIN = [3, cut('S1-S3'), cut('S2-S3'), crash('S1'), restart('S1'), 1.25, crash('S2'), restart('S2'), REPAIR, 4];
+const WINNER_VOTES_AGAIN = [
+  3,
+  cut('S1-S3'),
+  cut('S2-S3'),
+  crash('S1'),
+  restart('S1'),
+  1.25,
+  crash('S2'),
+  restart('S2'),
+  REPAIR,
+  4,
+];
 
 type Fields = { term: number; currentTerm: number; voteGranted?: boolean; success?: boolean };
 const read = (entry: Entry | undefined) =>
