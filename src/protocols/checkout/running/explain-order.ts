@@ -1,18 +1,15 @@
 /** Says what became of an order, from its own messages and the crash that it met. */
 
+import { describeLoss, type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { EntryOf, Micros } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { hasOutbox, MAX_UNCONFIRMED, type ParcelParams, repeatsMessages } from './roles';
 
-export interface Flight {
-  readonly sent: EntryOf<'sent'>;
-  end?: EntryOf<'delivered' | 'dropped'>;
-  /** The confirmation of a “ship”, or the rejection of an order. */
-  reply?: Flight;
-  /** For a “ship”: the shop's latest crash since it saved the order. */
-  readonly crash?: Crash | undefined;
-}
+/** Its subject is its order, with the shop's latest crash between the save and this message. */
+export type OrderMessage = LoggedMessage<
+  { readonly order: TrackedOrder; readonly crash: Crash | undefined } | undefined
+>;
 
 export interface Crash {
   readonly at: Micros;
@@ -25,16 +22,16 @@ export type OrderState = 'unreached' | 'rejected' | 'waiting' | 'lost' | 'shippe
 export interface TrackedOrder {
   readonly invoked: EntryOf<'invoked'>;
   readonly number: number;
-  request?: Flight;
+  request?: OrderMessage;
   savedAt?: Micros;
   /** Whether the shop will send its “ship”, now or after a restart. */
   isPending: boolean;
   /** The first “ship”, and the latest few. */
-  ships: readonly Flight[];
+  ships: readonly OrderMessage[];
   /** All that were sent. */
   shipCount: number;
   /** The first two that arrived. */
-  arrivals: readonly Flight[];
+  arrivals: readonly OrderMessage[];
   parcelCount: number;
   /** The shop's latest crash while the order was pending. */
   crash?: Crash;
@@ -49,11 +46,10 @@ export const isLost = ({ savedAt, parcelCount, isPending, ships }: TrackedOrder)
 export const countLost = (crash: Crash | undefined): number => crash?.erased.filter(isLost).length ?? 0;
 
 /** Returns what became of a message that was dropped, as in “got lost”. */
-export function describeDrop({ end }: Flight): string | undefined {
+export function describeDrop(message: LoggedMessage): string | undefined {
+  const { end } = message;
   if (end?.type !== 'dropped') return undefined;
-  if (end.reason === 'receiver down')
-    return `found ${end.to === 'payments' ? 'Payments' : `the ${end.to}`} down`;
-  return end.reason === 'cut' ? 'hit the cut link' : 'got lost';
+  return describeLoss(message) ?? `found ${end.to === 'payments' ? 'Payments' : `the ${end.to}`} down`;
 }
 
 function describeWaiting({ number, ships }: TrackedOrder, params: ParcelParams): string {
@@ -64,7 +60,7 @@ function describeWaiting({ number, ships }: TrackedOrder, params: ParcelParams):
   return `${cause} The message is still in ${hasOutbox(params) ? 'the outbox, on disk' : 'the shop’s memory'}.`;
 }
 
-function describeLoss({ number, ships: [first], crash }: TrackedOrder, params: ParcelParams): string {
+function describeLostOrder({ number, ships: [first], crash }: TrackedOrder, params: ParcelParams): string {
   if (!first)
     return `The shop saved #${number}, and crashed before it sent “ship”. Nothing on its disk remembers that step.`;
   if (!repeatsMessages(params))
@@ -77,7 +73,7 @@ function describeLoss({ number, ships: [first], crash }: TrackedOrder, params: P
 function describeParcel({ number, ships, arrivals: [arrival], savedAt = 0 }: TrackedOrder): string {
   const parcel = `The lamp left ${formatDuration((arrival?.end?.at ?? 0) - savedAt)} after the payment.`;
   const [first] = ships;
-  if (first?.crash) return `The shop crashed, but #${number} was in its outbox. ${parcel}`;
+  if (first?.subject?.crash) return `The shop crashed, but #${number} was in its outbox. ${parcel}`;
   if (!first || first === arrival) return `The first “ship” for #${number} arrived. ${parcel}`;
   return `The first “ship” for #${number} ${describeDrop(first) ?? 'was slow'}, but a repeat arrived. ${parcel}`;
 }
@@ -89,7 +85,7 @@ function describeRepeat({ number, arrivals }: TrackedOrder): string {
   const { reply } = earlier;
   const drop = reply?.end && reply.end.id < later.sent.id && describeDrop(reply);
   if (drop) return `The “confirm” for #${number} ${drop}, so the shop repeated “ship”.`;
-  if (later.crash !== earlier.crash)
+  if (later.subject?.crash !== earlier.subject?.crash)
     return `The shop restarted with #${number} still in its outbox, so it repeated “ship”.`;
   const wait = formatDuration(later.sent.at - earlier.sent.at);
   return `After ${wait}, the shop had no “confirm” for #${number}, so it repeated “ship”.`;
@@ -104,7 +100,7 @@ function describeOrder(order: TrackedOrder, state: OrderState, params: ParcelPar
     case 'waiting':
       return describeWaiting(order, params);
     case 'lost':
-      return describeLoss(order, params);
+      return describeLostOrder(order, params);
     case 'shipped':
       return describeParcel(order);
     case 'ignored':
@@ -136,15 +132,15 @@ export function explainOrder(
 ): () => Explanation {
   const text = describeOrder(order, state, params);
   const marks = listMarks(order, state);
-  const flights = [order.request, ...order.ships, ...order.arrivals].flatMap((flight) => [
-    flight,
-    flight?.reply,
+  const messages = [order.request, ...order.ships, ...order.arrivals].flatMap((message) => [
+    message,
+    message?.reply,
   ]);
   const omitsRepeats = order.shipCount > new Set([...order.ships, ...order.arrivals]).size;
   return () => ({
     text,
     omitsRepeats,
     marks,
-    entries: flights.flatMap((flight) => [flight?.sent ?? [], flight?.end ?? []].flat()),
+    entries: listEntries(messages),
   });
 }

@@ -1,7 +1,7 @@
 /** Follows each order to its parcels. A paid order is wrong once it has two, or once nothing can bring it one. */
 
 import { asMessage } from '#/engine/contracts/selectors';
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
 import { getOrderNumber } from '../customer';
@@ -10,8 +10,8 @@ import {
   type Crash,
   countLost,
   explainOrder,
-  type Flight,
   isLost,
+  type OrderMessage,
   type OrderState,
   type TrackedOrder,
 } from './explain-order';
@@ -48,9 +48,10 @@ const STATUSES: Readonly<Record<OrderState, Status>> = {
 };
 /** More than can be under way at once. */
 const RECENT_SHIPS = 6;
+const REPLY_KINDS = ['shipped', 'error'];
 
-const isUnderWay = ({ end }: Flight) => !end;
-const isDropped = (flight?: Flight) => flight?.end?.type === 'dropped';
+const isUnderWay = ({ end }: OrderMessage) => !end;
+const isDropped = (message?: OrderMessage) => message?.end?.type === 'dropped';
 
 /** Returns undefined while the order takes its usual course to its first parcel. */
 function getState(order: TrackedOrder): OrderState | undefined {
@@ -79,9 +80,10 @@ export function createParcelsJudge(
   report: (outcome: Outcome<ParcelTag>) => void,
 ): RunningJudge<ParcelFacts> {
   const orders = new Map<number, TrackedOrder>();
-  const flights = new Map<string, { readonly flight: Flight; readonly order: TrackedOrder }>();
-  /** The latest message that arrived, which a reply or a parcel in the same event is for. */
-  let delivered: Flight | undefined;
+  const ledger = new Ledger<OrderMessage['subject']>((sent) => {
+    const order = orders.get(asMessage<ParcelMessages>(sent).body.orderNumber);
+    return order && sent.kind !== 'confirmed' ? { order, crash: order.crash } : undefined;
+  }, REPLY_KINDS);
   let paid: readonly TrackedOrder[] = [];
   let isInterrupted = false;
   let lostCount = 0;
@@ -106,31 +108,22 @@ export function createParcelsJudge(
     report({ id, node, startUs, endUs: nowUs, status: STATUSES[state], listTags: () => tags, explain });
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
-    const { kind, body } = asMessage<ParcelMessages>(sent);
-    const order = orders.get(body.orderNumber);
-    if (!order || kind === 'confirmed') return;
-    const flight: Flight = { sent, crash: order.crash };
-    flights.set(getMessageKey(sent), { flight, order });
-    if (kind === 'order') order.request = flight;
+  function onSent(order: TrackedOrder, message: OrderMessage): void {
+    const { kind, at } = message.sent;
+    if (kind === 'order') order.request = message;
     else if (kind === 'ship') {
-      order.ships = [...order.ships.slice(0, 1), ...order.ships.slice(1).slice(1 - RECENT_SHIPS), flight];
+      order.ships = [...order.ships.slice(0, 1), ...order.ships.slice(1).slice(1 - RECENT_SHIPS), message];
       order.shipCount++;
       order.isPending = repeatsMessages(params);
-    } else if (delivered) delivered.reply = flight;
-    judge(order, sent.at);
+    }
+    judge(order, at);
   }
 
-  function onEnded(end: EntryOf<'delivered' | 'dropped'>): void {
-    const { flight, order } = flights.get(getMessageKey(end)) ?? {};
-    if (!flight || !order) return;
-    flights.delete(getMessageKey(end));
-    flight.end = end;
+  function onEnded(order: TrackedOrder, message: OrderMessage, end: EntryOf<'delivered' | 'dropped'>): void {
     if (end.type === 'delivered') {
-      delivered = flight;
       if (end.kind === 'shipped') order.isPending = false;
       if (end.kind === 'ship') {
-        order.arrivals = [...order.arrivals, flight].slice(0, 2);
+        order.arrivals = [...order.arrivals, message].slice(0, 2);
         // The warehouse has yet to handle it, and then saves a parcel or only confirms.
         return;
       }
@@ -165,6 +158,7 @@ export function createParcelsJudge(
 
   return {
     onEntry(entry: Entry) {
+      const message = ledger.read(entry);
       if (entry.type === 'invoked') {
         const number = getOrderNumber(entry.op);
         orders.set(number, {
@@ -176,8 +170,8 @@ export function createParcelsJudge(
           arrivals: [],
           parcelCount: 0,
         });
-      } else if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
+      } else if (message?.subject && message.end) onEnded(message.subject.order, message, message.end);
+      else if (message?.subject) onSent(message.subject.order, message);
       else if (entry.type === 'persisted') onPersisted(entry);
       else if (entry.type === 'crashed' && entry.node === 'shop') onShopCrashed(entry.at);
       else if (entry.type === 'restarted' && entry.node === 'shop') isInterrupted = false;

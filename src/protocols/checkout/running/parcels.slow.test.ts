@@ -1,21 +1,29 @@
 import { group, range, sum } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { createSnapshot } from '#/engine/results/snapshot';
-import { createEndlessSimulation, type KeptOutcome } from '#/engine/running/endless-run';
-import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
-import type { Change, Design } from '#/engine/running/session';
 import {
-  type Claim,
-  checkClaims,
-  type TracedMessage,
-  traceMessages,
-} from '#/engine/running/trace-oracle.fixture';
-import type { Entry, HistoryEvent, Json } from '#/engine/sim';
+  checkOutcomes,
+  claim,
+  crash,
+  cut,
+  type PlayedRun,
+  playRuns,
+  playScript,
+  REPAIR,
+  replayRun,
+  restart,
+  set,
+} from '#/engine/running/conformance.fixture';
+import type { KeptOutcome } from '#/engine/running/endless-run';
+import { listFinalOutcomes } from '#/engine/running/random-play.fixture';
+import type { Design, Script } from '#/engine/running/session';
+import { type Claim, type TracedMessage, traceMessages } from '#/engine/running/trace-oracle.fixture';
+import type { Entry, Json } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { parcelsSpec } from '../small-shop-spec';
 import type { Order } from '../types';
 import { parcels } from './parcels';
 import type { ParcelFacts } from './parcels-judge';
+import { readEnd } from './read-end.fixture';
 
 const DESIGNS: readonly Design[] = [
   { params: {} },
@@ -26,42 +34,13 @@ const DESIGNS: readonly Design[] = [
 const LINK = 'shop-warehouse';
 const DROP = '(got lost|hit the cut link|found the \\w+ down)';
 
-/** A number waits for that many gaps. */
-function play(...steps: (Change | number)[]) {
-  const recording = recordSession(parcels, DESIGNS);
-  for (const step of [...steps, { type: 'repair' } as const, 8])
-    if (typeof step === 'number') recording.waitGaps(step);
-    else recording.session.apply(step);
-  return recording;
-}
-
-const plays = [
-  ...range(48).map((seed) => playRandomly(parcels, DESIGNS, seed)),
-  // Random play seldom has a long outage, or lets a repeat overtake.
-  play({ type: 'cut', link: LINK }, 9, { type: 'crash', node: 'shop' }, 20),
-  play(
-    { type: 'set', slider: 'delay', value: 600 },
-    4.625,
-    { type: 'crash', node: 'shop' },
-    {
-      type: 'set',
-      slider: 'delay',
-      value: 120,
-    },
-    { type: 'restart', node: 'shop' },
-    2,
-  ),
+// Random play seldom has a long outage, or lets a repeat overtake.
+const SCRIPTS: readonly Script[] = [
+  [cut(LINK), 9, crash('shop'), 20],
+  [set('delay', 600), 4.625, crash('shop'), set('delay', 120), restart('shop'), 2],
 ];
-const runs = plays.flatMap(({ session, runs: recorded }) => {
-  return recorded.map((run, row) => ({
-    ...run,
-    params: DESIGNS[row]?.params ?? {},
-    facts: session.runs[row]?.getMoment().facts as ParcelFacts,
-    openIds: session.runs[row]?.openRequests.map(({ id }) => id) ?? [],
-    nowUs: session.nowUs,
-  }));
-});
-type Run = (typeof runs)[number];
+const scripts = SCRIPTS.map((script) => [...script, REPAIR, 8]);
+const runs = playRuns(parcels, DESIGNS, 48, scripts);
 
 const getNumber = (value: Json) => (value as Order).orderNumber;
 const toNumber = (id: string) => Number(id.split('/')[1]);
@@ -71,7 +50,7 @@ function describeFate({ sent, fate }: TracedMessage) {
 }
 
 /** Rebuilds the orders as they were after an event, from the raw trace. What the shop holds is read from its timers and disk. */
-function createOracle({ trace }: Run) {
+function createOracle({ trace }: PlayedRun) {
   const messages = group(traceMessages(trace), ({ sent }) => getNumber(sent.body));
   const writes = trace.filter((entry) => entry.type === 'persisted');
   const writesByNumber = group(writes, ({ value }) => getNumber(value));
@@ -139,10 +118,6 @@ function listClaims(order: OracleOrder, orders: readonly OracleOrder[], outcome:
   /** A message that a sentence names must be in the lanes. */
   const getShownFate = (message: TracedMessage | undefined) =>
     message && entries.includes(message.sent) ? (describeFate(message) ?? message.fate) : 'not shown';
-  const claim = (source: string, holds: (...groups: string[]) => unknown): Claim => [
-    new RegExp(source),
-    (...groups) => expect(holds(...groups)).toBeTruthy(),
-  ];
   return [
     claim('Order #N found the shop down', () => getShownFate(list('order')[0]) === 'found the shop down'),
     claim('The customer paid nothing, and gets no lamp', () => !save && lamps.length === 0),
@@ -230,16 +205,8 @@ function listTags(order: OracleOrder, orders: readonly OracleOrder[]): string[] 
 describe('the judge of parcels', () => {
   it('finds exactly the lost and doubled orders that the spec finds in the whole history', () => {
     for (const run of runs) {
-      const history: HistoryEvent[] = [];
-      const simulation = createEndlessSimulation(parcels, run.params, { trace: null, history });
-      for (const entry of run.trace) {
-        if (entry.type !== 'command') continue;
-        while (simulation.index < entry.event - 1) simulation.next();
-        expect(simulation.apply(entry.command, entry.at)).toBeNull();
-      }
-      while ((simulation.nextAt() ?? Infinity) <= run.nowUs) simulation.next();
-      const state = { view: simulation.view(), history, metrics: null };
-      const snapshot = createSnapshot(parcels.scenario, parcels.module, parcelsSpec, state, false);
+      const snapshot = replayRun(parcels, parcelsSpec, run);
+      const { facts, openIds } = readEnd(parcels, run);
       const { extra, parcelsWithoutOrder, involved } = parcelsSpec.measure(snapshot) as {
         extra: number;
         parcelsWithoutOrder: number;
@@ -248,30 +215,26 @@ describe('the judge of parcels', () => {
       const listNumbers = (effects: { value: Json }[]) =>
         effects
           .map(({ value }) => getNumber(value))
-          .filter((number) => !run.openIds.map(toNumber).includes(number));
+          .filter((number) => !openIds.map(toNumber).includes(number));
       const lost = listNumbers(involved.unshipped);
       const wrong = listFinalOutcomes(run).filter(({ status }) => status === 'wrong');
       expect(new Set(wrong.map(({ id }) => toNumber(id)))).toEqual(
         new Set([...lost, ...listNumbers(involved.repeatedParcels)]),
       );
-      expect(run.facts).toMatchObject({ lostCount: lost.length, extraCount: extra, waitingCount: 0 });
+      expect(facts).toMatchObject({ lostCount: lost.length, extraCount: extra, waitingCount: 0 });
       expect(parcelsWithoutOrder).toBe(0);
-      expect(run.openIds.length).toBeLessThanOrEqual(2);
+      expect(openIds.length).toBeLessThanOrEqual(2);
       if (run.params.notification) expect(lost).toEqual([]);
       if (run.params.deduplicates) expect(extra).toBe(0);
     }
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    const seen = new Set<string>();
-    const known = new Set<string>(['impatient', 'mass-loss', 'late']);
-    for (const run of runs) {
+    checkOutcomes(runs, ['impatient', 'mass-loss', 'late'], (run) => {
       const readOrders = createOracle(run);
-      for (const outcome of run.outcomes.keys()) {
+      return (outcome) => {
         const orders = readOrders(outcome.moment.view.index);
         const order = orders.find(({ number }) => number === toNumber(outcome.id)) as OracleOrder;
-        const tags = listTags(order, orders);
-        expect([outcome.status, outcome.listTags()]).toEqual([tags[0], tags]);
         const { paid, isInterrupted: _, ...numbers } = outcome.moment.facts as ParcelFacts;
         expect(numbers).toEqual({
           pending: orders.filter(({ isHeld }) => isHeld).map(({ number }) => number),
@@ -283,22 +246,17 @@ describe('the judge of parcels', () => {
         });
         for (const { number, parcelCount } of paid)
           expect(parcelCount).toBe(orders.find((other) => other.number === number)?.lamps.length);
-        const claims = listClaims(order, orders, outcome);
-        checkClaims(outcome.explain().text.replaceAll(`#${order.number}`, '#N'), claims, seen);
-        for (const tag of tags) seen.add(tag);
-        for (const [pattern] of claims) known.add(pattern.source);
-      }
-    }
-    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
+        const normalize = (text: string) => text.replaceAll(`#${order.number}`, '#N');
+        return { tags: listTags(order, orders), claims: listClaims(order, orders, outcome), normalize };
+      };
+    });
   });
 });
 
 it('says that the delay crosses its limit exactly where it sends extra lamps', () => {
   const { min = 0, max = 0, step, describeLimit } = parcels.sliders.delay ?? {};
   for (const value of range(min, max + 1, step)) {
-    const { session, waitGaps } = recordSession(parcels, DESIGNS);
-    session.apply({ type: 'set', slider: 'delay', value });
-    waitGaps(9);
+    const { session } = playScript(parcels, DESIGNS, [set('delay', value), 9]);
     const isCrossed = describeLimit?.(session.settings.values).isCrossed;
     expect(session.runs.map(({ wrongCount }) => wrongCount > 0)).toEqual([
       false,

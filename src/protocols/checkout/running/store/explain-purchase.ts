@@ -1,10 +1,11 @@
 /** Says what became of a purchase, from its own messages and the crash that it met. */
 
+import { type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { EntryOf, Micros } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { second } from '#/engine/units';
-import { describeDrop, type Flight } from '../explain-order';
+import { describeDrop } from '../explain-order';
 import type { ParcelParams } from '../roles';
 import { BACKGROUND_TIMEOUT_US, LIMITS, type StoreMessages } from './roles';
 
@@ -19,13 +20,13 @@ export type PurchaseState = 'unreached' | 'rejected' | 'unpaid' | 'waiting' | 'l
 export interface TrackedPurchase {
   readonly invoked: EntryOf<'invoked'>;
   readonly number: number;
-  request?: Flight;
+  request?: LoggedMessage;
   /** Of each kind of call: the first, the first that arrived, and the latest few. */
-  charges: readonly Flight[];
-  ships: readonly Flight[];
+  charges: readonly LoggedMessage[];
+  ships: readonly LoggedMessage[];
   callCount: number;
   /** The shop's “thanks” or error. */
-  answer?: Flight;
+  answer?: LoggedMessage;
   /** For a rejection: how many workers waited for ever, and how many for a retry. */
   workers?: { readonly stuck: number; readonly retrying: number };
   /** Whether the shop has it in memory or in its outbox, and whether a worker waits for it. */
@@ -43,7 +44,7 @@ export interface TrackedPurchase {
 
 type LaneMark = Explanation['marks'][number];
 
-export const hasArrived = ({ end }: Flight): boolean => end?.type === 'delivered';
+export const hasArrived = ({ end }: LoggedMessage): boolean => end?.type === 'delivered';
 
 export const getErrorReason = ({ answer }: TrackedPurchase) =>
   answer?.sent.kind === 'error' ? (answer.sent.body as StoreMessages['error']).reason : undefined;
@@ -158,11 +159,11 @@ export function explainPurchase(
     .join(' ');
   const marks = listMarks(purchase);
   const { request, charges, ships, answer, callCount } = purchase;
-  const flights = [request, ...charges, ...charges.map(({ reply }) => reply), ...ships, answer];
+  const messages = [request, ...charges, ...charges.map(({ reply }) => reply), ...ships, answer];
   return () => ({
     text,
     omitsRepeats: callCount > charges.length + ships.length,
     marks,
-    entries: flights.flatMap((flight) => [flight?.sent ?? [], flight?.end ?? []].flat()),
+    entries: listEntries(messages),
   });
 }

@@ -1,12 +1,12 @@
 /** Follows each purchase to its charges and its parcel. It is wrong if it is paid twice, or paid and never shipped. */
 
 import { asMessage } from '#/engine/contracts/selectors';
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
 import { getOrderNumber } from '../../customer';
 import type { Order } from '../../types';
-import { describeDrop, type Flight } from '../explain-order';
+import { describeDrop } from '../explain-order';
 import {
   DEADLINE_US,
   explainPurchase,
@@ -61,6 +61,7 @@ export interface StoreFacts {
 const NO_SALES_STREAK = 5;
 /** More than can be under way at once. */
 const RECENT_CALLS = 2;
+const REPLY_KINDS = ['receipt', 'shipped'];
 
 const STATUSES: Readonly<Record<PurchaseState, Status>> = {
   unreached: 'error',
@@ -72,13 +73,13 @@ const STATUSES: Readonly<Record<PurchaseState, Status>> = {
   shipped: 'right',
 };
 
-const isUnderWay = (flight: Flight | undefined) => flight !== undefined && !flight.end;
+const isUnderWay = (message: LoggedMessage | undefined) => message !== undefined && !message.end;
 
-const addCall = (calls: readonly Flight[], flight: Flight) => [
+const addCall = (calls: readonly LoggedMessage[], message: LoggedMessage) => [
   ...calls.filter(
     (call, index) => index === 0 || call === calls.find(hasArrived) || index > calls.length - RECENT_CALLS,
   ),
-  flight,
+  message,
 ];
 
 const hasCallUnderWay = ({ request, charges, ships }: TrackedPurchase) =>
@@ -124,9 +125,10 @@ export function createStoreJudge(
   report: (outcome: Outcome<StoreTag>) => void,
 ): RunningJudge<StoreFacts> {
   const purchases = new Map<number, TrackedPurchase>();
-  const flights = new Map<string, { readonly flight: Flight; readonly purchase: TrackedPurchase }>();
-  /** The latest message that arrived, which a reply in the same event is for. */
-  let delivered: Flight | undefined;
+  const ledger = new Ledger(
+    (sent) => purchases.get(asMessage<StoreMessages>(sent).body.orderNumber),
+    REPLY_KINDS,
+  );
   let streak = 0;
   const counts = {
     paidCount: 0,
@@ -174,8 +176,8 @@ export function createStoreJudge(
     streak = chargedAt.length === 0 ? streak + 1 : 0;
   }
 
-  function onAnswered(purchase: TrackedPurchase, flight: Flight): void {
-    purchase.answer = flight;
+  function onAnswered(purchase: TrackedPurchase, message: LoggedMessage): void {
+    purchase.answer = message;
     purchase.hasWorker = false;
     const reason = getErrorReason(purchase);
     if (reason) countError(purchase);
@@ -188,35 +190,30 @@ export function createStoreJudge(
     };
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
-    const { kind, body } = asMessage<StoreMessages>(sent);
-    const purchase = purchases.get(body.orderNumber);
-    if (!purchase) return;
-    const flight: Flight = { sent };
-    flights.set(getMessageKey(sent), { flight, purchase });
-    if (kind === 'order') purchase.request = flight;
-    else if (kind === 'error' || kind === 'confirmed') onAnswered(purchase, flight);
+  function onSent(purchase: TrackedPurchase, message: LoggedMessage): void {
+    const { kind, at } = message.sent;
+    if (kind === 'order') purchase.request = message;
+    else if (kind === 'error' || kind === 'confirmed') onAnswered(purchase, message);
     else if (kind === 'charge' || kind === 'ship') {
       if (purchase.callCount++ === 0) Object.assign(purchase, { isHeld: true, hasWorker: true });
-      if (kind === 'charge') purchase.charges = addCall(purchase.charges, flight);
-      else purchase.ships = addCall(purchase.ships, flight);
+      if (kind === 'charge') purchase.charges = addCall(purchase.charges, message);
+      else purchase.ships = addCall(purchase.ships, message);
       // No answer will tell when the shop drops an order from the background, and it never sends this again.
       if (kind === 'ship' && !purchase.hasWorker && !params.outbox) purchase.isHeld = false;
-    } else if (delivered) delivered.reply = flight;
-    judge(purchase, sent.at);
+    }
+    judge(purchase, at);
   }
 
-  function onEnded(end: EntryOf<'delivered' | 'dropped'>): void {
-    const { flight, purchase } = flights.get(getMessageKey(end)) ?? {};
-    if (!flight || !purchase) return;
-    flights.delete(getMessageKey(end));
-    flight.end = end;
+  function onEnded(
+    purchase: TrackedPurchase,
+    message: LoggedMessage,
+    end: EntryOf<'delivered' | 'dropped'>,
+  ): void {
     if (end.type === 'dropped' && end.kind === 'order') countError(purchase);
     if (end.type === 'delivered') {
-      delivered = flight;
       if (end.kind === 'shipped') purchase.isHeld = false;
       const isIgnored =
-        end.kind === 'receipt' && !(purchase.isHeld && purchase.charges.at(-1)?.reply === flight);
+        end.kind === 'receipt' && !(purchase.isHeld && purchase.charges.at(-1)?.reply === message);
       // Otherwise, its receiver has yet to handle it.
       if (!isIgnored) return;
     }
@@ -272,9 +269,10 @@ export function createStoreJudge(
 
   return {
     onEntry(entry: Entry) {
+      const message = ledger.read(entry);
       if (entry.type === 'invoked') onInvoked(entry);
-      else if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
+      else if (message?.subject && message.end) onEnded(message.subject, message, message.end);
+      else if (message?.subject) onSent(message.subject, message);
       else if (entry.type === 'persisted') onPersisted(entry);
       else if (entry.type === 'crashed' && entry.node === 'shop') onShopCrashed(entry.at);
     },

@@ -1,22 +1,31 @@
 import { group, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { createSnapshot } from '#/engine/results/snapshot';
-import { createEndlessSimulation, type KeptOutcome } from '#/engine/running/endless-run';
-import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
-import type { Change, Design } from '#/engine/running/session';
+import {
+  checkOutcomes,
+  claim,
+  crash,
+  type PlayedRun,
+  playRuns,
+  playScript,
+  REPAIR,
+  replayRun,
+  set,
+} from '#/engine/running/conformance.fixture';
+import type { KeptOutcome } from '#/engine/running/endless-run';
+import { listFinalOutcomes } from '#/engine/running/random-play.fixture';
+import type { Design, Script } from '#/engine/running/session';
 import {
   type Claim,
-  checkClaims,
   checkLimit,
   type TracedMessage,
   traceMessages,
 } from '#/engine/running/trace-oracle.fixture';
-import type { Entry, HistoryEvent, Json } from '#/engine/sim';
+import type { Entry, Json } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { createReport, incidentSpec } from '../../busy-shop-spec';
 import type { Order } from '../../types';
+import { readEnd } from '../read-end.fixture';
 import { createStore } from './store';
-import type { StoreFacts } from './store-judge';
 
 const KEYS = { timeouts: true, deduplicates: true };
 const RELEASES: readonly Design[] = [
@@ -34,44 +43,24 @@ const releases = createStore({ lossyService: 'payments', dashboard: false });
 const checks = createStore({ lossyService: 'warehouse', dashboard: true });
 const DROP = '(got lost|hit the cut link|found [\\w ]+ down)';
 
-const crash = (node: string): Change => ({ type: 'crash', node });
-const set = (slider: string, value: number): Change => ({ type: 'set', slider, value });
-
-/** Random play seldom has a long outage. A number waits for that many gaps. */
-const SCRIPTS: readonly (readonly (Change | number)[])[] = [
+/** Random play seldom has a long outage. */
+const SCRIPTS: readonly Script[] = [
   [crash('warehouse'), 24, crash('shop'), 2],
   [set('delay', 1300), 8, crash('payments'), 14, crash('shop'), 1],
   [set('loss', 30), 12],
-  [set('delay', 1300), crash('warehouse'), 6, { type: 'repair' }, crash('shop'), { type: 'repair' }, 4],
+  [set('delay', 1300), crash('warehouse'), 6, REPAIR, crash('shop'), REPAIR, 4],
 ];
 
-const runs = (
-  [
-    [releases, RELEASES],
-    [checks, CHECKS],
-  ] as const
-).flatMap(([system, designs]) => {
-  const scripted = SCRIPTS.map((steps) => {
-    const recording = recordSession(system, designs);
-    for (const step of [2, ...steps, { type: 'repair' } as const, 12])
-      if (typeof step === 'number') for (const _ of range(2 * step)) recording.waitGaps(1 / 2);
-      else recording.session.apply(step);
-    return recording;
-  });
-  return [...range(12).map((seed) => playRandomly(system, designs, seed)), ...scripted].flatMap(
-    ({ session, runs: recorded }) =>
-      recorded.map((run, row) => ({
-        ...run,
-        system,
-        params: designs[row]?.params ?? {},
-        facts: session.runs[row]?.getMoment().facts as StoreFacts,
-        openIds: session.runs[row]?.openRequests.map(({ id }) => id) ?? [],
-        wrongCount: session.runs[row]?.wrongCount,
-        nowUs: session.nowUs,
-      })),
-  );
-});
-type Run = (typeof runs)[number];
+/** Waits in half gaps, so that no outcome is replaced before it is recorded. */
+const scripts = SCRIPTS.map((script) =>
+  [2, ...script, REPAIR, 12].flatMap(
+    (item): Script => (typeof item === 'number' ? range(2 * item).map(() => 1 / 2) : [item]),
+  ),
+);
+const runs = [
+  ...playRuns(releases, RELEASES, 12, scripts).map((run) => ({ ...run, system: releases })),
+  ...playRuns(checks, CHECKS, 12, scripts).map((run) => ({ ...run, system: checks })),
+];
 
 const getNumber = (value: Json) => (value as Order).orderNumber;
 const toNumber = (id: string) => Number(id.split('/')[1]);
@@ -83,7 +72,7 @@ function describeFate({ sent, fate }: TracedMessage) {
 }
 
 /** Rebuilds the orders as they were after an event, from the raw trace. What the shop will do is read from its timers and disk. */
-function createOracle({ trace, params }: Run) {
+function createOracle({ trace, params }: PlayedRun) {
   const messages = group(
     traceMessages(trace),
     ({ sent }) => getNumber(sent.body),
@@ -175,10 +164,6 @@ function listClaims(order: OracleOrder, orders: readonly OracleOrder[], outcome:
   const hasShownFate = (list: readonly TracedMessage[], fate: string) =>
     list.some((message) => entries.includes(message.sent) && describeFate(message) === fate);
   const count = (holds: (other: OracleOrder) => unknown) => String(orders.filter(holds).length);
-  const claim = (source: string, holds: (...groups: string[]) => unknown): Claim => [
-    new RegExp(source),
-    (...groups) => expect(holds(...groups)).toBeTruthy(),
-  ];
   const isLate = ({ sent, end, fate }: TracedMessage) => {
     const charge = charges.find((other) => other.end?.event === sent.event);
     const waitUs = (end?.at ?? outcome.endUs) - (charge?.sent.at ?? Infinity);
@@ -266,33 +251,25 @@ function listTags(order: OracleOrder, orders: readonly OracleOrder[]): string[] 
 describe('the judge of the store', () => {
   it('finds exactly the lost orders and double charges that the spec finds in the whole history', () => {
     for (const { system, ...run } of runs) {
-      const history: HistoryEvent[] = [];
-      const simulation = createEndlessSimulation(system, run.params, { trace: null, history });
-      for (const entry of run.trace) {
-        if (entry.type !== 'command') continue;
-        while (simulation.index < entry.event - 1) simulation.next();
-        expect(simulation.apply(entry.command, entry.at)).toBeNull();
-      }
-      while ((simulation.nextAt() ?? Infinity) <= run.nowUs) simulation.next();
-      const state = { view: simulation.view(), history, metrics: null };
-      const report = createReport(createSnapshot(system.scenario, system.module, incidentSpec, state, false));
+      const report = createReport(replayRun(system, incidentSpec, run));
+      const { facts, openIds } = readEnd(system, run);
       const listNumbers = (effects: readonly { value: Order }[]) =>
         effects
           .map(({ value }) => value.orderNumber)
-          .filter((number) => !run.openIds.map(toNumber).includes(number));
+          .filter((number) => !openIds.map(toNumber).includes(number));
       const lost = new Set(listNumbers(report.involved.unshipped));
       const wrong = listFinalOutcomes(run).filter(({ status }) => status === 'wrong');
       expect(new Set(wrong.map(({ id }) => toNumber(id)))).toEqual(
         new Set([...lost, ...listNumbers(report.involved.wrongCharges)]),
       );
-      expect(run.facts).toMatchObject({
+      expect(facts).toMatchObject({
         lostCount: lost.size,
         doubledCount: report.chargedTwice,
         paidCount: report.paid,
         shippedCount: report.shipped,
       });
       expect(report.doubleParcels).toBe(0);
-      expect(run.openIds.length).toBeLessThanOrEqual(2);
+      expect(openIds.length).toBeLessThanOrEqual(2);
       if (run.params.deduplicates) expect(report.chargedTwice).toBe(0);
     }
   });
@@ -300,17 +277,12 @@ describe('the judge of the store', () => {
   it('reports a wrong order once, even if the check flags it later', () => {
     for (const run of runs) {
       const wrong = listFinalOutcomes(run).filter(({ status }) => status === 'wrong');
-      expect(run.wrongCount).toBe(wrong.length);
+      expect(readEnd(run.system, run).wrongCount).toBe(wrong.length);
     }
   });
 
   it('shows the flag on the stage of an order that a crash has erased', () => {
-    const system = createStore({ lossyService: 'warehouse', dashboard: true });
-    const params = { timeouts: true, deduplicates: true, metrics: true, outbox: true };
-    const { session, waitGaps } = recordSession(system, [{ params }]);
-    waitGaps(4.5);
-    session.apply({ type: 'crash', node: 'shop' });
-    waitGaps(12);
+    const { session } = playScript(checks, CHECKS.slice(-1), [4.5, crash('shop'), 12]);
     const caught = session.runs[0]?.outcomes.find((outcome) => outcome.listTags().includes('caught'));
     expect(caught?.moment.facts).toMatchObject({ overdueCount: 1 });
   });
@@ -324,24 +296,13 @@ describe('the judge of the store', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    const seen = new Set<string>();
-    const known = new Set([
-      'impatient',
-      'crowded-out',
-      'repeated',
-      'no-sales',
-      'unnoticed',
-      'caught',
-      'late',
-    ]);
-    for (const run of runs) {
+    const rareTags = ['impatient', 'crowded-out', 'repeated', 'no-sales', 'unnoticed', 'caught', 'late'];
+    checkOutcomes(runs, rareTags, (run) => {
       const readOrders = createOracle(run);
-      for (const outcome of run.outcomes.keys()) {
+      return (outcome) => {
         const orders = readOrders(outcome.moment.view.index);
         const index = toNumber(outcome.id) - 1;
         const order = orders[index] as OracleOrder;
-        const tags = listTags(order, orders);
-        expect([outcome.status, outcome.listTags()]).toEqual([tags[0], tags]);
         const count = (holds: (other: OracleOrder) => unknown) => orders.filter(holds).length;
         expect(outcome.moment.facts).toEqual({
           workers: orders
@@ -355,13 +316,10 @@ describe('the judge of the store', () => {
           flaggedCount: run.params.metrics ? count(({ isFlagged }) => isFlagged) : null,
           overdueCount: count(({ isFlagged, lamp }) => isFlagged && !lamp),
         });
-        const claims = listClaims(order, orders, outcome);
-        checkClaims(outcome.explain().text.replaceAll(`#${order.number}`, '#N'), claims, seen);
-        for (const tag of tags) seen.add(tag);
-        for (const [pattern] of claims) known.add(pattern.source);
-      }
-    }
-    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
+        const normalize = (text: string) => text.replaceAll(`#${order.number}`, '#N');
+        return { tags: listTags(order, orders), claims: listClaims(order, orders, outcome), normalize };
+      };
+    });
   });
 });
 
