@@ -1,77 +1,135 @@
 import { definePlayground } from '#/course/author';
 import { parcels } from '#/protocols/checkout/running/parcels';
+import curves from './curves.json' with { type: 'json' };
+
+const lost = {
+  type: 'gauge',
+  gauge: 'lost',
+  label: 'paid orders lost',
+  singular: 'paid order lost',
+} as const;
+const extra = { type: 'gauge', gauge: 'extra', label: 'extra lamps', singular: 'extra lamp' } as const;
+const waiting = {
+  type: 'gauge',
+  gauge: 'waiting',
+  label: 'orders waiting',
+  singular: 'order waiting',
+} as const;
+const crash = [{ type: 'crash', node: 'warehouse' }] as const;
 
 export default definePlayground({
   system: parcels,
+  intro: 'A shop saves each paid order, and then tells its warehouse to ship a lamp.',
   rows: [
     {
       id: 'once',
-      label: 'No retry',
+      label: 'Dual write',
       rule: 'The shop saves the order, and then sends “ship” at most once.',
       params: {},
     },
     {
       id: 'retry',
-      label: 'Retry',
-      rule: 'The shop keeps “ship” in memory, and repeats it until it is confirmed.',
+      label: 'Dual write + retry',
+      rule: 'The shop repeats an unconfirmed “ship”, which it keeps only in memory.',
       params: { retries: true },
     },
     {
       id: 'outbox',
       label: 'Outbox',
-      rule: 'The shop saves “ship” with the order, and repeats it until it is confirmed.',
+      rule: 'The shop saves “ship” with the order. Its relay repeats “ship” until it is confirmed.',
       params: { notification: 'outbox' },
     },
     {
       id: 'ids',
-      label: 'Outbox + IDs',
-      rule: 'The shop has an outbox, and the warehouse ignores an ID that it knows.',
+      label: 'Outbox + inbox',
+      rule: 'The relay repeats each saved “ship” until confirmed. The warehouse ships each order number once.',
       params: { notification: 'outbox', deduplicates: true },
     },
   ],
   sliders: ['loss', 'delay'],
-  meters: [
-    { type: 'gauge', gauge: 'lost', label: 'lost' },
-    { type: 'gauge', gauge: 'extra', label: 'extra' },
-    { type: 'gauge', gauge: 'waiting', label: 'waiting' },
-  ],
+  meters: [lost, extra, waiting],
+  curves,
   steps: [
     {
+      id: 'sell-through-an-outage',
+      guess: {
+        facts:
+          'The warehouse crashes, and stays down for a while. Customers keep ordering. Each shop thanks a customer after its two steps.',
+        question: 'Which shop goes on selling while the warehouse is down?',
+        options: ['Both', 'Only Dual write', 'Only Outbox', 'Neither'],
+        answer: 0,
+      },
+      rows: ['once', 'outbox'],
+      meters: [lost, waiting],
+      controls: [
+        { type: 'fault', label: 'Crash the warehouse', repairLabel: 'Restart the warehouse', changes: crash },
+      ],
+      text: 'Crash the warehouse, and watch the new orders.',
+      hint: 'Leave the warehouse down, until it has missed four orders.',
+      needs: [
+        { row: 'outbox', tag: 'unsynced' },
+        { row: 'once', tag: 'wrong', isSameRequest: true },
+      ],
+      count: 4,
+      solution: crash,
+      followUp: {
+        text: 'Both shops have sold lamps. Now restart the warehouse, and see who gets one.',
+        hint: 'Restart the warehouse, and leave it running.',
+        needs: [{ row: 'outbox', tag: 'late' }],
+        count: 4,
+        solution: [{ type: 'restart', node: 'warehouse' }],
+      },
+      conclusion:
+        'Neither shop waits for the warehouse, so both went on selling. “Dual write” lost every order that the warehouse missed. “Outbox” ships those lamps late, but loses none, because it keeps each “ship” until it’s confirmed.',
+    },
+    {
       id: 'worse-than-once',
-      text: 'Make “Outbox” send an extra lamp, with no lost message and no crash.',
-      hint: 'Set “Delay” to 360 ms. The shop then repeats “ship” before the “confirm” is back.',
-      conclusion: 'A slow link is enough: the shop can’t tell a late “confirm” from a lost one.',
+      guess: {
+        facts:
+          'Nothing crashes or gets lost now. Suppose that each message between shop and warehouse takes 600 ms. The relay repeats an unconfirmed “ship” every 500 ms.',
+        question: 'How many lamps does each customer of “Outbox” get?',
+        options: ['1 lamp', '2 lamps', '3 lamps', 'Ever more'],
+        answer: 2,
+      },
+      rows: ['outbox', 'ids'],
+      meters: [extra],
+      controls: [{ type: 'slider', slider: 'delay' }],
+      curve: { slider: 'delay', unit: 'per 100 orders, in the long run' },
+      text: 'Raise the delay to 600 ms, and count each order’s lamps.',
+      hint: 'Drag “Delay to warehouse” all the way up, to 600 ms.',
+      range: { slider: 'delay', min: 600 },
       needs: [
         { row: 'outbox', tag: 'impatient' },
-        { row: 'once', tag: 'right', isSameRequest: true },
+        { row: 'ids', tag: 'right', isSameRequest: true },
       ],
-      solution: [{ type: 'set', slider: 'delay', value: 360 }],
+      count: 2,
+      solution: [{ type: 'set', slider: 'delay', value: 600 }],
+      conclusion:
+        'Each customer gets 3 lamps, because the relay repeats “ship” twice before the first “confirm” is back. “Outbox + inbox” repeats too, but its warehouse recognises the order number, and sends one lamp.',
     },
     {
       id: 'three-in-one-crash',
-      text: 'Make “Retry” lose three orders in one crash.',
+      rows: ['retry', 'ids'],
+      meters: [lost, waiting],
+      controls: [{ type: 'links' }, { type: 'nodes' }],
+      text: 'Both shops repeat “ship”, so why save it? Make “Dual write + retry” lose three paid orders in one crash.',
       hint: 'Cut the link to the warehouse. When four orders are in memory, crash the shop.',
-      conclusion: 'Without an outbox, retries pile up in memory, and one crash erases them all.',
       needs: [{ row: 'retry', tag: 'mass-loss' }],
+      misses: [
+        {
+          row: 'retry',
+          tag: 'error',
+          text: 'While the shop is down, nobody pays. If it has lost fewer than three orders, restart it, and let more messages pile up.',
+        },
+        {
+          row: 'retry',
+          tag: 'unsynced',
+          text: 'Messages are piling up now. Where does each shop keep them?',
+        },
+      ],
       solution: [{ type: 'cut', link: 'shop-warehouse' }, 4, { type: 'crash', node: 'shop' }],
-    },
-    {
-      id: 'only-with-ids',
-      text: 'Make one order go wrong in three shops, but right in “Outbox + IDs”.',
-      hint: 'Set “Delay” to 360 ms. Then cut the link to the warehouse for about 3 s, and heal it.',
-      conclusion: 'With an outbox and IDs, the fault made this lamp late, but not lost or doubled.',
-      needs: [
-        { row: 'ids', tag: 'late' },
-        { row: 'once', tag: 'wrong', isSameRequest: true },
-        { row: 'retry', tag: 'wrong', isSameRequest: true },
-        { row: 'outbox', tag: 'wrong', isSameRequest: true },
-      ],
-      solution: [
-        { type: 'set', slider: 'delay', value: 360 },
-        { type: 'cut', link: 'shop-warehouse' },
-        2,
-        { type: 'heal', link: 'shop-warehouse' },
-      ],
+      conclusion:
+        'The retries piled up in memory, and one crash erased them all. “Outbox + inbox” lost none, because its messages are on disk. It ships those lamps once the faults are over.',
     },
   ],
 });

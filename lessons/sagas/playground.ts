@@ -1,64 +1,125 @@
 import { definePlayground } from '#/course/author';
 import { trips } from '#/protocols/sagas/running/trips';
+import curves from './curves.json' with { type: 'json' };
+
+const stranded = {
+  type: 'gauge',
+  gauge: 'stranded',
+  label: 'failed trips left booked',
+  singular: 'failed trip left booked',
+} as const;
+const held = {
+  type: 'gauge',
+  gauge: 'held',
+  label: 'seats still to cancel',
+  singular: 'seat still to cancel',
+} as const;
+const crash = [{ type: 'crash', node: 'hotel' }] as const;
 
 export default definePlayground({
   system: trips,
+  intro: 'For each of Nora’s trips, a travel site books a seat on a flight, and then a room in a hotel.',
   rows: [
     {
       id: 'no-undo',
-      label: 'No undo',
+      label: 'No compensation',
       rule: 'After a timeout, the site only says “failed”.',
       params: { compensates: false, remembersCompensations: false, keepsLog: false },
     },
     {
       id: 'undo',
-      label: 'Undo only',
-      rule: 'The site undoes a failed trip, but has no log and no tombstones.',
+      label: 'Compensation only',
+      rule: 'The site cancels a failed trip, and repeats each “cancel”. No log, no tombstones.',
       params: { remembersCompensations: false, keepsLog: false },
     },
     {
       id: 'saga',
       label: 'Saga',
-      rule: 'The site undoes a failed trip, with a log and tombstones.',
+      rule: 'The site cancels a failed trip, and repeats each “cancel”. With a log and tombstones.',
       params: {},
     },
   ],
   sliders: ['loss', 'delay'],
-  meters: [
-    { type: 'gauge', gauge: 'stranded', label: 'left booked' },
-    { type: 'gauge', gauge: 'held', label: 'being undone' },
-  ],
+  meters: [stranded, held],
+  curves,
   steps: [
     {
-      id: 'undo-a-good-trip',
-      text: 'Make “Saga” cancel a fully booked trip, without crashing the site.',
-      hint: 'Set “Delay to hotel” to 600 ms. The hotel’s answer then comes after the site’s timeout.',
-      conclusion: 'The site can’t tell a missing answer from a failure, so it undoes good trips too.',
-      needs: [{ row: 'saga', tag: 'needless' }],
-      solution: [{ type: 'set', slider: 'delay', value: 600 }],
+      id: 'count-the-leftovers',
+      guess: {
+        facts:
+          'A trip needs four messages in a row: “book” and its answer, first for the seat, and then for the room. Suppose that 20 % of these messages get lost.',
+        question: 'Of 100 trips, how many fail and leave a booking in “No compensation”?',
+        options: ['About 5', 'About 20', 'About 40', 'About 80'],
+        answer: 2,
+      },
+      rows: ['no-undo', 'saga'],
+      meters: [stranded],
+      controls: [{ type: 'slider', slider: 'loss' }],
+      curve: {
+        slider: 'loss',
+        unit: 'per 100 trips. At a high loss, most trips fail before anything is booked',
+      },
+      text: 'Lose 20 % of the messages, and watch the failed trips.',
+      hint: 'Set the loss to 20 % or a little more, and wait until “Saga” has undone a trip.',
+      range: { slider: 'loss', min: 20, max: 40 },
+      needs: [
+        { row: 'no-undo', tag: 'wrong' },
+        { row: 'saga', tag: 'freed', isSameRequest: true },
+      ],
+      solution: [{ type: 'set', slider: 'loss', value: 20 }],
+      conclusion:
+        'At 20 % loss, about 40 trips in 100 leave a booking: any loss after the first message is enough. Trips fail in “Saga” too, but nothing stays booked for good, because it cancels them.',
+    },
+    {
+      id: 'hold-the-seats',
+      guess: {
+        facts:
+          'The hotel crashes, and the airline stays up. “Saga” undoes a trip in reverse order, one step at a time. Our site keeps at most 6 trips unfinished.',
+        question: 'When does “Saga” free the seat of a failed trip?',
+        options: ['After the timeout', 'When the hotel is back', 'Never'],
+        answer: 1,
+      },
+      rows: ['no-undo', 'saga'],
+      controls: [
+        { type: 'fault', label: 'Crash the hotel', repairLabel: 'Restart the hotel', changes: crash },
+      ],
+      text: 'Crash the hotel, and watch the seats.',
+      hint: 'Leave the hotel down, until three trips have failed.',
+      needs: [{ row: 'saga', tag: 'unsynced' }],
+      count: 3,
+      solution: crash,
+      followUp: {
+        text: 'The seats are still booked. Now restart the hotel.',
+        hint: 'Restart the hotel. If it was down for very long, crash it once more, and restart it after a few trips.',
+        needs: [{ row: 'saga', tag: 'freed' }],
+        count: 3,
+        solution: [{ type: 'restart', node: 'hotel' }],
+      },
+      conclusion:
+        'The seats stayed booked during the outage, because this saga cancels a seat only after the hotel has confirmed its “cancel”. Then it frees them all. “No compensation” never does.',
     },
     {
       id: 'faster-is-worse',
-      text: 'Make “Undo only” leave a room booked, just by changing the delay.',
+      rows: ['undo', 'saga'],
+      meters: [stranded],
+      controls: [{ type: 'slider', slider: 'delay' }],
+      text: 'Nothing crashes or gets lost. Make “Compensation only” leave a room booked, just by changing the delay.',
       hint: 'Set “Delay to hotel” to 1.6 s. When a “book” has just left for the hotel, drag quickly to 200 ms.',
-      conclusion: 'The link got faster, so “cancel” overtook “book”. Even a repair can cause the race.',
       needs: [{ row: 'undo', tag: 'overtaken' }],
+      misses: [
+        {
+          row: 'undo',
+          tag: 'freed',
+          text: 'Trips fail now, but each “cancel” arrives after its “book”. How could it get there first?',
+        },
+      ],
       solution: [
         { type: 'set', slider: 'delay', value: 1600 },
         2,
         { type: 'set', slider: 'delay', value: 200 },
       ],
-    },
-    {
-      id: 'interrupt-the-cleanup',
-      text: 'Interrupt the cleanup of a failed trip, so that only “Saga” frees its seat.',
-      hint: 'Crash the hotel. When some seats are being undone, crash the site. Then press “Repair all”.',
-      conclusion: 'With its log, the saga finished the cleanup. The price: the seat was held until then.',
-      needs: [
-        { row: 'saga', tag: 'resumed' },
-        { row: 'undo', tag: 'forgotten', isSameRequest: true },
-      ],
-      solution: [{ type: 'crash', node: 'hotel' }, 3, { type: 'crash', node: 'site' }, 1, { type: 'repair' }],
+      conclusion:
+        'The link got faster, so a “cancel” overtook its “book”: even a recovery can cause this race. “Saga” leaves no room booked, because the hotel’s tombstone stops the late “book”.',
     },
   ],
 });

@@ -8,7 +8,7 @@ import { type CheckoutContext, type CheckoutDisk, formatOrder, isSameOrder, type
 /** How often each order's message has been sent since the shop started, keyed by `formatOrder`. */
 export type SendCounts = Record<string, number>;
 
-const getResendTimerName = (order: Order): string => `resend ${formatOrder(order)}`;
+export const getResendTimerName = (order: Order): string => `resend ${formatOrder(order)}`;
 
 export function notifyWarehouse(ctx: CheckoutContext, { from, orderNumber }: Order): void {
   const warehouse = ctx.nodes('warehouse')[0];

@@ -2,9 +2,9 @@
 
 import { describeLoss, type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
-import type { EntryOf, Micros } from '#/engine/sim';
+import type { Micros } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
-import { hasOutbox, MAX_UNCONFIRMED, type ParcelParams, repeatsMessages } from './roles';
+import { hasOutbox, repeatsMessages, type ShopParams } from './roles';
 
 /** Its subject is its order, with the shop's latest crash between the save and this message. */
 export type OrderMessage = LoggedMessage<
@@ -20,12 +20,15 @@ export interface Crash {
 export type OrderState = 'unreached' | 'rejected' | 'waiting' | 'lost' | 'shipped' | 'ignored' | 'doubled';
 
 export interface TrackedOrder {
-  readonly invoked: EntryOf<'invoked'>;
+  readonly id: string;
+  readonly startUs: Micros;
   readonly number: number;
   request?: OrderMessage;
   savedAt?: Micros;
   /** Whether the shop will send its “ship”, now or after a restart. */
   isPending: boolean;
+  /** Whether its first “ship” had to wait for a place in the batch. */
+  wasQueued?: boolean;
   /** The first “ship”, and the latest few. */
   ships: readonly OrderMessage[];
   /** All that were sent. */
@@ -52,15 +55,18 @@ export function describeDrop(message: LoggedMessage): string | undefined {
   return describeLoss(message) ?? `found ${end.to === 'payments' ? 'Payments' : `the ${end.to}`} down`;
 }
 
-function describeWaiting({ number, ships }: TrackedOrder, params: ParcelParams): string {
-  const drop = ships.map(describeDrop).find(Boolean);
-  const cause = drop
-    ? `A “ship” for #${number} ${drop}.`
-    : `The shop saved #${number}, and crashed before it sent “ship”.`;
-  return `${cause} The message is still in ${hasOutbox(params) ? 'the outbox, on disk' : 'the shop’s memory'}.`;
+const describeQueue = ({ number }: TrackedOrder, { batchSize }: ShopParams) =>
+  `The shop sends only its ${batchSize} oldest messages, so #${number} had to wait.`;
+
+function describeDelay(order: TrackedOrder, params: ShopParams): string {
+  const drop = order.ships.map(describeDrop).find(Boolean);
+  if (drop) return `A “ship” for #${order.number} ${drop}.`;
+  return order.wasQueued
+    ? describeQueue(order, params)
+    : `The shop saved #${order.number}, and crashed before it sent “ship”.`;
 }
 
-function describeLostOrder({ number, ships: [first], crash }: TrackedOrder, params: ParcelParams): string {
+function describeLostOrder({ number, ships: [first], crash }: TrackedOrder, params: ShopParams): string {
   if (!first)
     return `The shop saved #${number}, and crashed before it sent “ship”. Nothing on its disk remembers that step.`;
   if (!repeatsMessages(params))
@@ -70,9 +76,16 @@ function describeLostOrder({ number, ships: [first], crash }: TrackedOrder, para
   return `No “ship” for #${number} arrived. The next retry was only in memory, and the shop’s crash erased it.${total}`;
 }
 
-function describeParcel({ number, ships, arrivals: [arrival], savedAt = 0 }: TrackedOrder): string {
+function describeParcel(order: TrackedOrder, params: ShopParams): string {
+  const {
+    number,
+    ships,
+    arrivals: [arrival],
+    savedAt = 0,
+  } = order;
   const parcel = `The lamp left ${formatDuration((arrival?.end?.at ?? 0) - savedAt)} after the payment.`;
   const [first] = ships;
+  if (order.wasQueued) return `${describeQueue(order, params)} ${parcel}`;
   if (first?.subject?.crash) return `The shop crashed, but #${number} was in its outbox. ${parcel}`;
   if (!first || first === arrival) return `The first “ship” for #${number} arrived. ${parcel}`;
   return `The first “ship” for #${number} ${describeDrop(first) ?? 'was slow'}, but a repeat arrived. ${parcel}`;
@@ -91,20 +104,20 @@ function describeRepeat({ number, arrivals }: TrackedOrder): string {
   return `After ${wait}, the shop had no “confirm” for #${number}, so it repeated “ship”.`;
 }
 
-function describeOrder(order: TrackedOrder, state: OrderState, params: ParcelParams): string {
+function describeOrder(order: TrackedOrder, state: OrderState, params: ShopParams): string {
   switch (state) {
     case 'unreached':
       return `Order #${order.number} found the shop down. The customer paid nothing, and gets no lamp.`;
     case 'rejected':
-      return `The shop already held ${MAX_UNCONFIRMED} unconfirmed messages, which is its limit. It rejected #${order.number}, and took no money.`;
+      return `Our simulation has room for only ${params.maxUnconfirmed} unconfirmed messages. So the shop rejected #${order.number}, and took no money.`;
     case 'waiting':
-      return describeWaiting(order, params);
+      return `${describeDelay(order, params)} The message is still in ${hasOutbox(params) ? 'the outbox, on disk' : 'the shop’s memory'}.`;
     case 'lost':
       return describeLostOrder(order, params);
     case 'shipped':
-      return describeParcel(order);
+      return describeParcel(order, params);
     case 'ignored':
-      return `${describeParcel(order)} The warehouse ignored a second copy, because it knew the number.`;
+      return `${describeParcel(order, params)} The warehouse ignored a second copy, because it knew the number.`;
     case 'doubled':
       return `${describeRepeat(order)} The warehouse sent a lamp for each copy.`;
   }
@@ -125,11 +138,7 @@ function listMarks({ savedAt, crash, arrivals, parcelCount }: TrackedOrder, stat
 }
 
 /** Returns the explanation of the order as it is now. Messages that are still under way get their ends later. */
-export function explainOrder(
-  order: TrackedOrder,
-  state: OrderState,
-  params: ParcelParams,
-): () => Explanation {
+export function explainOrder(order: TrackedOrder, state: OrderState, params: ShopParams): () => Explanation {
   const text = describeOrder(order, state, params);
   const marks = listMarks(order, state);
   const messages = [order.request, ...order.ships, ...order.arrivals].flatMap((message) => [

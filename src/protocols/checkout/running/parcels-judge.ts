@@ -15,7 +15,7 @@ import {
   type OrderState,
   type TrackedOrder,
 } from './explain-order';
-import { hasOutbox, MAX_UNCONFIRMED, type ParcelMessages, type ParcelParams, repeatsMessages } from './roles';
+import { hasOutbox, type ParcelMessages, repeatsMessages, type ShopParams } from './roles';
 
 /**
  * `impatient`: it was doubled although none of its messages was dropped, and no crash hit it.
@@ -48,6 +48,8 @@ const STATUSES: Readonly<Record<OrderState, Status>> = {
 };
 /** More than can be under way at once. */
 const RECENT_SHIPS = 6;
+/** How many fit the stage. */
+export const SHOWN_ORDERS = 6;
 const REPLY_KINDS = ['shipped', 'error'];
 
 const isUnderWay = ({ end }: OrderMessage) => !end;
@@ -62,10 +64,12 @@ function getState(order: TrackedOrder): OrderState | undefined {
   if (parcelCount === 1) return order.arrivals.length > 1 ? 'ignored' : 'shipped';
   if (isLost(order)) return 'lost';
   if (!order.isPending) return order.state;
-  return ships.some(isDropped) || (order.crash && ships.length === 0) ? 'waiting' : order.state;
+  return order.wasQueued || ships.some(isDropped) || (order.crash && ships.length === 0)
+    ? 'waiting'
+    : order.state;
 }
 
-function listTags(order: TrackedOrder, state: OrderState, { notifyDelayUs }: ParcelParams): ParcelTag[] {
+function listTags(order: TrackedOrder, state: OrderState, { notifyDelayUs }: ShopParams): ParcelTag[] {
   const { ships, arrivals, crash, savedAt = 0 } = order;
   const tags: ParcelTag[] = [STATUSES[state]];
   const hasFault = crash || ships.some((ship) => isDropped(ship) || isDropped(ship.reply));
@@ -76,13 +80,13 @@ function listTags(order: TrackedOrder, state: OrderState, { notifyDelayUs }: Par
 }
 
 export function createParcelsJudge(
-  params: ParcelParams,
+  params: ShopParams,
   report: (outcome: Outcome<ParcelTag>) => void,
 ): RunningJudge<ParcelFacts> {
   const orders = new Map<number, TrackedOrder>();
   const ledger = new Ledger<OrderMessage['subject']>((sent) => {
     const order = orders.get(asMessage<ParcelMessages>(sent).body.orderNumber);
-    return order && sent.kind !== 'confirmed' ? { order, crash: order.crash } : undefined;
+    return order && { order, crash: order.crash };
   }, REPLY_KINDS);
   let paid: readonly TrackedOrder[] = [];
   let isInterrupted = false;
@@ -91,7 +95,7 @@ export function createParcelsJudge(
 
   function show(order: TrackedOrder): void {
     if (order.savedAt === undefined || paid.includes(order)) return;
-    paid = [...paid.slice(1 - MAX_UNCONFIRMED), order].sort((a, b) => a.number - b.number);
+    paid = [...paid.slice(1 - SHOWN_ORDERS), order].sort((a, b) => a.number - b.number);
   }
 
   function judge(order: TrackedOrder, nowUs: Micros): void {
@@ -102,15 +106,25 @@ export function createParcelsJudge(
     order.state = state;
     if (state === 'lost') lostCount++;
     show(order);
-    const { op: id, node, at: startUs } = order.invoked;
+    const { id, startUs } = order;
     const tags = listTags(order, state, params);
     const explain = explainOrder(order, state, params);
-    report({ id, node, startUs, endUs: nowUs, status: STATUSES[state], listTags: () => tags, explain });
+    report({
+      id,
+      node: 'customers',
+      startUs,
+      endUs: nowUs,
+      status: STATUSES[state],
+      listTags: () => tags,
+      explain,
+    });
   }
 
   function onSent(order: TrackedOrder, message: OrderMessage): void {
     const { kind, at } = message.sent;
     if (kind === 'order') order.request = message;
+    // The customer is thanked right after the first “ship”, unless that must wait.
+    else if (kind === 'confirmed') order.wasQueued = order.shipCount === 0;
     else if (kind === 'ship') {
       order.ships = [...order.ships.slice(0, 1), ...order.ships.slice(1).slice(1 - RECENT_SHIPS), message];
       order.shipCount++;
@@ -147,7 +161,7 @@ export function createParcelsJudge(
 
   function onShopCrashed(at: Micros): void {
     const pending = [...orders.values()].filter(({ isPending }) => isPending);
-    isInterrupted = pending.some((order) => order.ships.length === 0 && !order.crash);
+    isInterrupted = pending.some((order) => order.ships.length === 0 && !order.crash && !order.wasQueued);
     const crash: Crash = { at, erased: hasOutbox(params) ? [] : pending };
     for (const order of pending) {
       order.crash = crash;
@@ -162,7 +176,8 @@ export function createParcelsJudge(
       if (entry.type === 'invoked') {
         const number = getOrderNumber(entry.op);
         orders.set(number, {
-          invoked: entry,
+          id: entry.op,
+          startUs: entry.at,
           number,
           isPending: false,
           ships: [],

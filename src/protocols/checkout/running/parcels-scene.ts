@@ -5,7 +5,7 @@ import { asMessage, getRunParams } from '#/engine/contracts/selectors';
 import type { RunningSystem } from '#/engine/running/running-system';
 import { drawShopNodes, placeShopNodes } from '../small-shop-scene';
 import type { OrderState } from './explain-order';
-import type { ParcelFacts } from './parcels-judge';
+import { type ParcelFacts, SHOWN_ORDERS } from './parcels-judge';
 import { hasOutbox, type ParcelMessages, type ParcelParams } from './roles';
 
 /** Below the label of a crashed shop. */
@@ -28,13 +28,16 @@ const drawCaption = (y: number, text: string): Mark => ({
 
 function drawPending({ pending }: ParcelFacts, { view }: SceneRun): Mark[] {
   const isOnDisk = hasOutbox(getRunParams<ParcelParams>(view));
+  const shown = pending.length > SHOWN_ORDERS ? pending.slice(0, SHOWN_ORDERS - 1) : pending;
+  const texts = shown.map((number) => `#${number}`);
+  if (shown.length < pending.length) texts.push(`+${pending.length - shown.length}`);
   return [
     drawCaption(PENDING_Y, isOnDisk ? 'In outbox' : 'In memory'),
-    ...pending.map(
-      (number, index): Mark => ({
+    ...texts.map(
+      (text, index): Mark => ({
         type: 'token',
         at: [getX(index), PENDING_Y],
-        text: `#${number}`,
+        text,
         tone: isOnDisk ? 'stored' : 'plain',
         look: 'tint',
         size: 14,

@@ -15,7 +15,7 @@ import {
 } from '#/engine/running/conformance.fixture';
 import type { KeptOutcome } from '#/engine/running/endless-run';
 import { listFinalOutcomes } from '#/engine/running/random-play.fixture';
-import type { Design, Script } from '#/engine/running/session';
+import { type Design, type Script, Session } from '#/engine/running/session';
 import { type Claim, type TracedMessage, traceMessages } from '#/engine/running/trace-oracle.fixture';
 import type { Entry, Json } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
@@ -31,16 +31,21 @@ const DESIGNS: readonly Design[] = [
   { params: { notification: 'outbox' } },
   { params: { notification: 'outbox', deduplicates: true } },
 ];
+/** Short plays reach these limits. */
+const SMALL_DESIGNS = DESIGNS.map(({ params }) => ({
+  params: { ...params, batchSize: 4, maxUnconfirmed: 8 },
+}));
 const LINK = 'shop-warehouse';
 const DROP = '(got lost|hit the cut link|found the \\w+ down)';
 
 // Random play seldom has a long outage, or lets a repeat overtake.
 const SCRIPTS: readonly Script[] = [
   [cut(LINK), 9, crash('shop'), 20],
+  [crash('warehouse'), 7],
   [set('delay', 600), 4.625, crash('shop'), set('delay', 120), restart('shop'), 2],
 ];
 const scripts = SCRIPTS.map((script) => [...script, REPAIR, 8]);
-const runs = playRuns(parcels, DESIGNS, 48, scripts);
+const runs = [...playRuns(parcels, DESIGNS, 24, scripts), ...playRuns(parcels, SMALL_DESIGNS, 48, scripts)];
 
 const getNumber = (value: Json) => (value as Order).orderNumber;
 const toNumber = (id: string) => Number(id.split('/')[1]);
@@ -56,7 +61,7 @@ function createOracle({ trace }: PlayedRun) {
   const writesByNumber = group(writes, ({ value }) => getNumber(value));
   const timers = group(
     trace.filter((entry) => 'name' in entry),
-    ({ name }) => Number(name.split(' ')[1]),
+    ({ name }) => Number(name.split(' ').at(-1)),
   );
   const outboxes = writes.filter(({ key }) => key === 'outbox');
   const crashes = trace.filter(({ type, node }) => type === 'crashed' && node === 'shop');
@@ -74,14 +79,17 @@ function createOracle({ trace }: PlayedRun) {
     const [[save], lamps, ships] = [find('orders'), find('parcels'), list('ship')];
     const ownCrashes = crashes.filter((crash) => save && crash.id > save.id && isPast(crash));
     const timer = timers.get(number)?.findLast(isPast);
-    const isTimerSet = timer?.type === 'timer set';
-    const eraser = isTimerSet ? ownCrashes.find(({ id }) => id > timer.id) : undefined;
+    const isQueued = list('confirmed').some(({ sent }) => sent.id < (ships[0]?.sent.id ?? Infinity));
+    const isDue = timer?.type === 'timer set' || (isQueued && ships.length === 0);
+    const eraser = timer && isDue ? ownCrashes.find(({ id }) => id > timer.id) : undefined;
     const isInOutbox = ((outboxes.findLast(isPast)?.value ?? []) as Json[]).map(getNumber).includes(number);
-    const isHeld = isInOutbox || (isTimerSet && !eraser);
+    const isHeld = isInOutbox || (isDue && !eraser);
     const isUnshipped = save !== undefined && lamps.length === 0;
     const isLost = isUnshipped && !isHeld && ships.every(({ end }) => end);
     const hasFailed =
-      ships.some(describeFate) || ownCrashes.some(({ id }) => id < (ships[0]?.sent.id ?? Infinity));
+      isQueued ||
+      ships.some(describeFate) ||
+      ownCrashes.some(({ id }) => id < (ships[0]?.sent.id ?? Infinity));
     const arrivals = ships
       .filter(({ fate }) => fate === 'delivered')
       .sort((a, b) => (a.end?.id ?? 0) - (b.end?.id ?? 0));
@@ -96,6 +104,7 @@ function createOracle({ trace }: PlayedRun) {
       eraser,
       isInOutbox,
       isHeld,
+      isQueued,
       isLost,
       isUnshipped,
       hasFailed,
@@ -107,7 +116,12 @@ function createOracle({ trace }: PlayedRun) {
 }
 type OracleOrder = ReturnType<ReturnType<typeof createOracle>>[number];
 
-function listClaims(order: OracleOrder, orders: readonly OracleOrder[], outcome: KeptOutcome): Claim[] {
+function listClaims(
+  order: OracleOrder,
+  orders: readonly OracleOrder[],
+  outcome: KeptOutcome,
+  readOrders: (event: number) => OracleOrder[],
+): Claim[] {
   const { list, save, lamps, ships, arrivals, crashes } = order;
   const [first] = ships;
   const [earlier, later] = arrivals.slice(0, 2).sort((a, b) => a.sent.id - b.sent.id);
@@ -122,10 +136,15 @@ function listClaims(order: OracleOrder, orders: readonly OracleOrder[], outcome:
     claim('Order #N found the shop down', () => getShownFate(list('order')[0]) === 'found the shop down'),
     claim('The customer paid nothing, and gets no lamp', () => !save && lamps.length === 0),
     claim(
-      'The shop already held (\\d) unconfirmed messages, which is its limit',
+      'Our simulation has room for only (\\d+) unconfirmed messages',
       (count) => orders.filter(({ isHeld }) => isHeld).length === Number(count),
     ),
-    claim('It rejected #N, and took no money', () => !save && list('error').length === 1),
+    claim('So the shop rejected #N, and took no money', () => !save && list('error').length === 1),
+    claim('The shop sends only its (\\d+) oldest messages, so #N had to wait', (count) => {
+      const thankedIn = list('confirmed')[0]?.sent.event ?? 0;
+      const older = readOrders(thankedIn).filter(({ isHeld, number }) => isHeld && number < order.number);
+      return order.isQueued && older.length >= Number(count);
+    }),
     claim(`A “ship” for #N ${DROP}`, (fate) => ships.map(getShownFate).includes(fate)),
     claim('The shop saved #N, and crashed before it sent “ship”', () => crashes.length > 0 && !first),
     claim('The message is still in the outbox, on disk', () => order.isInOutbox),
@@ -139,7 +158,7 @@ function listClaims(order: OracleOrder, orders: readonly OracleOrder[], outcome:
       () => order.eraser && !order.isInOutbox,
     ),
     claim(
-      'So far, that crash has lost (\\d) orders',
+      'So far, that crash has lost (\\d+) orders',
       (count) => countLostWith(order, orders) === Number(count),
     ),
     claim(
@@ -247,7 +266,11 @@ describe('the judge of parcels', () => {
         for (const { number, parcelCount } of paid)
           expect(parcelCount).toBe(orders.find((other) => other.number === number)?.lamps.length);
         const normalize = (text: string) => text.replaceAll(`#${order.number}`, '#N');
-        return { tags: listTags(order, orders), claims: listClaims(order, orders, outcome), normalize };
+        return {
+          tags: listTags(order, orders),
+          claims: listClaims(order, orders, outcome, readOrders),
+          normalize,
+        };
       };
     });
   });
@@ -265,4 +288,16 @@ it('says that the delay crosses its limit exactly where it sends extra lamps', (
       false,
     ]);
   }
+});
+
+it('goes on selling through a long outage of the warehouse, and then ships each order once', () => {
+  const session = new Session(parcels, DESIGNS.slice(2));
+  const readFacts = () => session.runs.map((run) => run.getMoment().facts as ParcelFacts);
+  session.apply(crash('warehouse'));
+  session.advance(400 * parcels.gapUs);
+  expect(readFacts()).toMatchObject([{ waitingCount: 400 }, { waitingCount: 400 }]);
+  session.apply(REPAIR);
+  session.advance(412 * parcels.gapUs);
+  const done = { waitingCount: 0, lostCount: 0, extraCount: 0 };
+  expect(readFacts()).toMatchObject([done, done]);
 });

@@ -11,10 +11,25 @@ import { DEFAULT_PARAMS } from '../params';
 import outboxScenario from '../scenarios/outbox';
 import { createParcelsJudge, type ParcelFacts, type ParcelTag } from './parcels-judge';
 import { parcelsScene } from './parcels-scene';
-import { customers, type ParcelDisk, type ParcelMessages, type ParcelParams, shop, warehouse } from './roles';
+import {
+  BATCH_SIZE,
+  customers,
+  MAX_UNCONFIRMED,
+  type ParcelDisk,
+  type ParcelMessages,
+  type ShopParams,
+  shop,
+  warehouse,
+} from './roles';
 
 const WAREHOUSE_LINK = ['shop', 'warehouse'] as const;
-const PARAMS: ParcelParams = { ...DEFAULT_PARAMS, notifyDelayUs: 150 * ms, retries: false };
+const PARAMS: ShopParams = {
+  ...DEFAULT_PARAMS,
+  notifyDelayUs: 150 * ms,
+  retries: false,
+  maxUnconfirmed: MAX_UNCONFIRMED,
+  batchSize: BATCH_SIZE,
+};
 const MESSAGE_NAMES: Readonly<Record<string, string>> = { shipped: 'confirm', error: 'rejected' };
 const REBOOT: readonly Command[] = [
   { verb: 'crash', node: nodeId('shop'), disk: 'kept' },
@@ -23,7 +38,7 @@ const REBOOT: readonly Command[] = [
 
 const module: ProtocolModule = {
   ...checkout,
-  protocol: defineProtocol<ParcelMessages, ParcelParams, ParcelDisk>({
+  protocol: defineProtocol<ParcelMessages, ShopParams, ParcelDisk>({
     name: checkout.protocol.name,
     roles: { customer: customers, shop, warehouse },
     assumes: checkout.protocol.assumes,
@@ -41,7 +56,7 @@ export const readCount = (value: number, tone: Reading['tone']): Reading => ({
 function describeRoundTrip({ delay = 0 }: SliderValues) {
   const resendMs = PARAMS.resendIntervalUs / ms;
   return {
-    text: `A round trip takes ${formatMs(2 * delay)}. A retry leaves after ${formatMs(resendMs)}.`,
+    text: `A round trip takes ${formatMs(2 * delay)}. A repeat leaves after ${formatMs(resendMs)}.`,
     isCrossed: 2 * delay > resendMs,
   };
 }
@@ -59,7 +74,12 @@ export const parcels: RunningSystem<ParcelFacts, ParcelTag> = {
   nameMessage: ({ kind }) => MESSAGE_NAMES[kind] ?? kind,
   lanes: ['customers', 'shop', 'warehouse'],
   clientGroups: [{ label: 'Orders', nodes: ['customers'] }],
-  statusNames: { right: 'one lamp', unsynced: 'waiting', error: 'no sale', wrong: 'lost or extra' },
+  statusNames: {
+    right: 'one lamp sent',
+    unsynced: 'lamp still to send',
+    error: 'no sale',
+    wrong: 'lost order or extra lamp',
+  },
   gapUs: 600 * ms,
   recentCount: 4,
   getRequests: () => [{ node: 'customers', op: { f: 'buy', value: 'lamp' } }],
@@ -79,7 +99,7 @@ export const parcels: RunningSystem<ParcelFacts, ParcelTag> = {
     loss: createLossSlider([WAREHOUSE_LINK]),
     // No round trip is a multiple of the resend interval, so that no outcome hangs on two events in one microsecond.
     delay: {
-      label: 'Delay',
+      label: 'Delay to warehouse',
       min: 120,
       max: 600,
       step: 80,

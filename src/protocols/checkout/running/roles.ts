@@ -1,17 +1,22 @@
-/** The roles of the small shop, for a run without end: their memory and their disks are bounded. */
+/** The small shop, its customers and its warehouse, for a run without end: their memory and their disks are bounded. */
 
 import type { Context, NodeId, Role } from '#/engine/sim';
 import { getOrderNumber } from '../customer';
+import { getResendTimerName, sendFromOutbox } from '../outbox';
 import type { CheckoutParams } from '../params';
-import type { Order } from '../types';
+import { smallShop } from '../small-shop';
+import { type CheckoutContext, isSameOrder, type Order } from '../types';
 
-/** The shop rejects new orders while the warehouse has yet to confirm this many. */
-export const MAX_UNCONFIRMED = 6;
+/** A run's memory must be bounded, so the shop rejects orders at last: after more than 12 watched minutes of an outage. */
+export const MAX_UNCONFIRMED = 500;
+/** Like a real relay, the shop sends only its oldest messages. This many keep up with the orders at any rate of loss. */
+export const BATCH_SIZE = 40;
 /** After a restart, the outbox's messages leave this far apart, so that they aren't all lost together. */
 const STAGGER_US = 100_000;
 
 /** `retries`: a shop without an outbox repeats each message too, but keeps it only in memory. */
 export type ParcelParams = CheckoutParams & { readonly retries: boolean };
+export type ShopParams = ParcelParams & { readonly maxUnconfirmed: number; readonly batchSize: number };
 
 export interface ParcelMessages {
   order: Order;
@@ -31,18 +36,18 @@ export interface ParcelDisk {
   known: { readonly oldest: number; readonly numbers: readonly number[] };
 }
 
-type ParcelContext = Context<ParcelMessages, ParcelParams, ParcelDisk>;
+type ShopContext = Context<ParcelMessages, ShopParams, ParcelDisk>;
 type ParcelRole<State> = Role<State, ParcelMessages, ParcelParams, ParcelDisk>;
 
 interface ShopState {
-  /** The orders whose message the shop will send, oldest first. */
+  /** The orders whose message the shop will repeat until it is confirmed, oldest first. */
   pending: readonly Order[];
+  /** Those of them that wait for a place in the batch. */
+  queued: readonly Order[];
 }
 
 export const hasOutbox = ({ notification }: ParcelParams): boolean => notification === 'outbox';
 export const repeatsMessages = (params: ParcelParams): boolean => params.retries || hasOutbox(params);
-
-const getResendTimerName = ({ orderNumber }: Order): string => `resend ${orderNumber}`;
 
 export const customers: ParcelRole<null> = {
   init: () => null,
@@ -55,45 +60,68 @@ export const customers: ParcelRole<null> = {
   onMessage() {},
 };
 
-function setPending(ctx: ParcelContext, state: ShopState, pending: readonly Order[]): void {
+function setPending(ctx: ShopContext, state: ShopState, pending: readonly Order[]): void {
   state.pending = pending;
   if (hasOutbox(ctx.params)) ctx.persist('outbox', pending);
 }
 
-function onOrder(ctx: ParcelContext, state: ShopState, customer: NodeId, order: Order): void {
-  if (state.pending.length >= MAX_UNCONFIRMED) return ctx.send(customer, 'error', order);
-  ctx.atomically(() => {
-    ctx.persist('orders', order);
-    setPending(ctx, state, [...state.pending, order]);
-  });
-  ctx.after(`notify ${order.orderNumber}`, ctx.params.notifyDelayUs, order);
+const isInBatch = ({ params }: ShopContext, { pending }: ShopState, { orderNumber }: Order): boolean =>
+  orderNumber < (pending[params.batchSize]?.orderNumber ?? Infinity);
+
+/**
+ * Returns the part of a context that the lesson's shop uses. That shop's lists `orders` and `sent` grow for ever, so
+ * only their difference is kept here: on disk for an outbox, and in memory for a shop that only retries.
+ */
+function adaptContext(ctx: ShopContext, state: ShopState): CheckoutContext {
+  const isRepeating = repeatsMessages(ctx.params);
+  return {
+    params: { ...ctx.params, notification: isRepeating ? 'outbox' : 'after saving', deduplicates: false },
+    nodes: ctx.nodes.bind(ctx),
+    after: ctx.after.bind(ctx),
+    cancel: ctx.cancel.bind(ctx),
+    send: (to: NodeId, kind: 'ship' | 'confirmed', order: Order) =>
+      ctx.send(to, kind, { ...order, oldest: (state.pending[0] ?? order).orderNumber }),
+    durable: (key: 'orders' | 'sent') => (key === 'orders' ? state.pending : []),
+    append(key: 'orders' | 'sent', order: Order) {
+      if (key === 'sent')
+        return setPending(
+          ctx,
+          state,
+          state.pending.filter((other) => !isSameOrder(other, order)),
+        );
+      ctx.atomically(() => {
+        ctx.persist('orders', order);
+        if (isRepeating) setPending(ctx, state, [...state.pending, order]);
+      });
+    },
+  } as unknown as CheckoutContext;
 }
 
-function removePending(ctx: ParcelContext, state: ShopState, order: Order): void {
-  const others = state.pending.filter(({ orderNumber }) => orderNumber !== order.orderNumber);
-  if (others.length === state.pending.length) return;
-  setPending(ctx, state, others);
-  ctx.cancel(getResendTimerName(order));
-}
-
-export const shop: ParcelRole<ShopState> = {
-  init: () => ({ pending: [] }),
+/** The lesson's shop, with a bounded disk and a batch. It sets no limit on resends, so it needn't count them. */
+export const shop: Role<ShopState, ParcelMessages, ShopParams, ParcelDisk> = {
+  init: () => ({ pending: [], queued: [] }),
   onRecover(ctx, { outbox = [] }) {
-    for (const [index, order] of outbox.entries())
-      ctx.after(getResendTimerName(order), ctx.params.notifyDelayUs + index * STAGGER_US, order);
-    return { pending: outbox };
+    const { batchSize, notifyDelayUs } = ctx.params;
+    for (const [index, order] of outbox.slice(0, batchSize).entries())
+      ctx.after(getResendTimerName(order), notifyDelayUs + index * STAGGER_US, order);
+    return { pending: outbox, queued: outbox.slice(batchSize) };
   },
-  onMessage(ctx, state, { from, kind, body }) {
-    if (kind === 'order') onOrder(ctx, state, from, body);
-    else if (kind === 'shipped') removePending(ctx, state, body);
+  onMessage(ctx, state, message) {
+    if (message.kind === 'order' && state.pending.length >= ctx.params.maxUnconfirmed)
+      return ctx.send(message.from, 'error', message.body);
+    if (message.kind === 'error') return;
+    smallShop.onMessage?.(adaptContext(ctx, state), { sendCounts: {} }, message);
+    const [next, ...others] = state.queued;
+    if (!next || !isInBatch(ctx, state, next)) return;
+    state.queued = others;
+    sendFromOutbox(adaptContext(ctx, state), {}, next);
   },
-  onTimer(ctx, state, { name, data }) {
-    const order = data as Order;
-    const oldest = (state.pending[0] ?? order).orderNumber;
-    for (const warehouse of ctx.nodes('warehouse')) ctx.send(warehouse, 'ship', { ...order, oldest });
-    if (name !== getResendTimerName(order)) ctx.send(order.from as NodeId, 'confirmed', order);
-    if (repeatsMessages(ctx.params)) ctx.after(getResendTimerName(order), ctx.params.resendIntervalUs, order);
-    else removePending(ctx, state, order);
+  onTimer(ctx, state, timer) {
+    const order = timer.data as Order;
+    if (isInBatch(ctx, state, order))
+      return smallShop.onTimer?.(adaptContext(ctx, state), { sendCounts: {} }, timer);
+    state.queued = [...state.queued, order];
+    ctx.send(order.from as NodeId, 'confirmed', order);
   },
 };
 

@@ -53,9 +53,10 @@ function describeRejection(purchase: TrackedPurchase, params: StoreParams): stri
   const reason = getErrorReason(purchase);
   const rejection = `The shop rejected #${purchase.number}.`;
   if (reason === 'charges')
-    return `${LIMITS.charges} charges had no receipt yet, which is the limit. ${rejection}`;
+    return `${LIMITS.charges} charges had no receipt yet, which is our simulation’s limit. ${rejection}`;
   // Orders that are already being paid still enter a full outbox.
-  if (reason === 'outbox') return `The outbox was full, with at least ${LIMITS.outbox} orders. ${rejection}`;
+  if (reason === 'outbox')
+    return `The outbox had reached our simulation’s limit of ${LIMITS.outbox} orders. ${rejection}`;
   const { stuck = 0, retrying = 0 } = purchase.workers ?? {};
   const busy = `All ${params.workers} workers were busy`;
   if (stuck > 0) return `${busy}, ${stuck} of them for ever. ${rejection}`;

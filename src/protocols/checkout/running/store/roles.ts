@@ -8,7 +8,7 @@ import type { Charge, Order } from '../../types';
 import type { ParcelDisk, ParcelMessages, ParcelParams } from '../roles';
 
 /** The shop rejects new orders while it has this many unconfirmed charges, or this many orders in its outbox. */
-export const LIMITS = { charges: 8, outbox: 20 } as const;
+export const LIMITS = { charges: 8, outbox: 80 } as const;
 /** No customer waits for a charge in the background, so its timeout is longer. */
 export const BACKGROUND_TIMEOUT_US = 2 * second;
 

@@ -19,29 +19,12 @@ import {
 import type { StoreMessages } from './roles';
 
 /**
- * `admitted`: it got a worker.
- * `impatient`: it is lost, although all its charges and receipts arrived, and no crash hit it.
- * `crowded-out`: it found no free worker, while a worker was on its retry.
+ * `exhausted`: it was rejected, because every worker waits for ever.
  * `paid-twice`: Payments has charged it twice. `lost`: it is paid, and nothing can ship it.
- * `repeated`: it is right, and Payments got its charge more than once.
- * `no-sales`: it is at least the fifth error in a row for an order without a charge, with no charge in between.
  * `unnoticed`: it is lost, and its customer saw no error.
  * `caught` and `late`: the check had flagged it by the time of its outcome, and it is lost, or right.
  */
-export type StoreTag =
-  | Status
-  | (
-      | 'admitted'
-      | 'impatient'
-      | 'crowded-out'
-      | 'paid-twice'
-      | 'lost'
-      | 'repeated'
-      | 'no-sales'
-      | 'unnoticed'
-      | 'caught'
-      | 'late'
-    );
+export type StoreTag = Status | 'exhausted' | 'paid-twice' | 'lost' | 'unnoticed' | 'caught' | 'late';
 
 export interface StoreFacts {
   /** The orders for which a worker waits, oldest first. */
@@ -58,7 +41,6 @@ export interface StoreFacts {
   readonly overdueCount: number;
 }
 
-const NO_SALES_STREAK = 5;
 /** More than can be under way at once. */
 const RECENT_CALLS = 2;
 const REPLY_KINDS = ['receipt', 'shipped'];
@@ -97,19 +79,14 @@ function getState(purchase: TrackedPurchase, params: StoreParams): PurchaseState
   return mayCallAgain && (reason || ships.some(describeDrop)) ? 'waiting' : undefined;
 }
 
-function listTags(purchase: TrackedPurchase, state: PurchaseState, streak: number): StoreTag[] {
-  const { charges, ships, chargedAt, crashedAt, flaggedAt, workers } = purchase;
+function listTags(purchase: TrackedPurchase, state: PurchaseState, params: StoreParams): StoreTag[] {
+  const { chargedAt, flaggedAt, workers } = purchase;
   const reason = getErrorReason(purchase);
   const [isLost, isRight] = [state === 'lost', state === 'shipped'];
-  const isUndisturbed = charges.every(({ reply }) => reply && hasArrived(reply));
   const tags = {
-    admitted: charges.length > 0,
-    impatient: isLost && isUndisturbed && ships.length === 0 && crashedAt === undefined,
-    'crowded-out': reason === 'workers' && Boolean(workers?.retrying),
+    exhausted: workers?.stuck === params.workers,
     'paid-twice': chargedAt.length > 1,
     lost: isLost,
-    repeated: isRight && charges.filter(hasArrived).length > 1,
-    'no-sales': streak >= NO_SALES_STREAK && chargedAt.length === 0 && (reason || state === 'unreached'),
     unnoticed: isLost && !reason,
     caught: isLost && flaggedAt !== undefined,
     late: isRight && flaggedAt !== undefined,
@@ -129,7 +106,6 @@ export function createStoreJudge(
     (sent) => purchases.get(asMessage<StoreMessages>(sent).body.orderNumber),
     REPLY_KINDS,
   );
-  let streak = 0;
   const counts = {
     paidCount: 0,
     shippedCount: 0,
@@ -148,7 +124,7 @@ export function createStoreJudge(
 
   function decide(purchase: TrackedPurchase, state: PurchaseState, nowUs: Micros): void {
     const { op: id, node, at: startUs } = purchase.invoked;
-    const tags = listTags(purchase, state, streak);
+    const tags = listTags(purchase, state, params);
     purchase.isReportedWrong = STATUSES[state] === 'wrong';
     report({
       id,
@@ -164,23 +140,20 @@ export function createStoreJudge(
   function judge(purchase: TrackedPurchase, nowUs: Micros): void {
     const state = getState(purchase, params);
     if (!state || state === purchase.state) return;
-    // An outcome keeps the stage of its moment. So a forgotten order stays open until the check has flagged it.
-    const isForgotten = purchase.crashedAt !== undefined && !purchase.state && purchase.charges.length === 1;
+    // An outcome keeps the stage of its moment. So a lost order stays open until the check has flagged it, unless a
+    // retry has already used up the time that a request may take.
+    const awaitsCheck =
+      state === 'lost' && !purchase.state && purchase.charges.length === 1 && isUnchecked(purchase);
     purchase.state = state;
     if (state === 'lost') counts.lostCount++;
-    if (!(isForgotten && isUnchecked(purchase))) decide(purchase, state, nowUs);
-  }
-
-  function countError({ chargedAt }: TrackedPurchase): void {
-    counts.errorCount++;
-    streak = chargedAt.length === 0 ? streak + 1 : 0;
+    if (!awaitsCheck) decide(purchase, state, nowUs);
   }
 
   function onAnswered(purchase: TrackedPurchase, message: LoggedMessage): void {
     purchase.answer = message;
     purchase.hasWorker = false;
     const reason = getErrorReason(purchase);
-    if (reason) countError(purchase);
+    if (reason) counts.errorCount++;
     purchase.isHeld &&= reason ? params.deduplicates : params.outbox;
     if (reason !== 'workers') return;
     const busy = listAll().filter(({ hasWorker }) => hasWorker);
@@ -209,7 +182,7 @@ export function createStoreJudge(
     message: LoggedMessage,
     end: EntryOf<'delivered' | 'dropped'>,
   ): void {
-    if (end.type === 'dropped' && end.kind === 'order') countError(purchase);
+    if (end.type === 'dropped' && end.kind === 'order') counts.errorCount++;
     if (end.type === 'delivered') {
       if (end.kind === 'shipped') purchase.isHeld = false;
       const isIgnored =
@@ -225,7 +198,6 @@ export function createStoreJudge(
     if (purchase && key === 'charges') {
       purchase.chargedAt = [...purchase.chargedAt, at];
       counts[purchase.chargedAt.length === 1 ? 'paidCount' : 'doubledCount']++;
-      streak = 0;
     } else if (purchase && key === 'parcels') {
       purchase.shippedAt = at;
       counts.shippedCount++;
@@ -245,14 +217,16 @@ export function createStoreJudge(
 
   function onInvoked(invoked: EntryOf<'invoked'>): void {
     for (const purchase of listAll()) {
-      const { number, state, chargedAt, isHeld } = purchase;
+      const { number, state, chargedAt, isHeld, hasWorker } = purchase;
       if (isUnchecked(purchase) && invoked.at - (chargedAt[0] ?? 0) >= DEADLINE_US) {
         purchase.flaggedAt = invoked.at;
         flaggedCount++;
         counts.overdueCount++;
         if (state && !purchase.isReportedWrong) decide(purchase, state, invoked.at);
       }
-      if (state && state !== 'waiting' && !isHeld && !isUnchecked(purchase)) purchases.delete(number);
+      // Repeats from the outbox can't change an order that has shipped.
+      const isActive = state === 'shipped' ? hasWorker : isHeld;
+      if (state && state !== 'waiting' && !isActive && !isUnchecked(purchase)) purchases.delete(number);
     }
     const number = getOrderNumber(invoked.op);
     purchases.set(number, {

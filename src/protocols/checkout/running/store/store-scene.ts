@@ -42,7 +42,7 @@ function drawBackground({ workers }: StoreFacts, { at, view }: SceneRun): Mark[]
     ...(stuckCount > 0 ? [`${stuckCount} waiting for ever`] : []),
     ...(count('paying') > 0 ? [formatCount(count('paying'), 'unknown charge')] : []),
     ...(getRunParams<StoreParams>(view).outbox && count('shipping') > 0
-      ? [`${count('shipping')} late in the outbox`]
+      ? [`${count('shipping')} still in outbox`]
       : []),
   ];
   return lines.flatMap((text, index) => drawLabel(at('shop', 0, 51 + 17 * index), text, { tone: 'waiting' }));

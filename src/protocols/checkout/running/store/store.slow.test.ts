@@ -45,7 +45,7 @@ const DROP = '(got lost|hit the cut link|found [\\w ]+ down)';
 
 /** Random play seldom has a long outage. */
 const SCRIPTS: readonly Script[] = [
-  [crash('warehouse'), 24, crash('shop'), 2],
+  [crash('warehouse'), 84, crash('shop'), 2],
   [set('delay', 1300), 8, crash('payments'), 14, crash('shop'), 1],
   [set('loss', 30), 12],
   [set('delay', 1300), crash('warehouse'), 6, REPAIR, crash('shop'), REPAIR, 4],
@@ -64,7 +64,6 @@ const runs = [
 
 const getNumber = (value: Json) => (value as Order).orderNumber;
 const toNumber = (id: string) => Number(id.split('/')[1]);
-const isDelivered = ({ fate }: TracedMessage) => fate === 'delivered';
 
 function describeFate({ sent, fate }: TracedMessage) {
   const name = sent.to === 'payments' ? 'Payments' : `the ${sent.to}`;
@@ -172,11 +171,11 @@ function listClaims(order: OracleOrder, orders: readonly OracleOrder[], outcome:
   return [
     claim('Order #N found the shop down', () => order.isUnreached),
     claim(
-      '(\\d) charges had no receipt yet, which is the limit',
+      '(\\d) charges had no receipt yet, which is our simulation’s limit',
       (n) => n === count((other) => other.hasTimer && !other.save),
     ),
     claim(
-      'The outbox was full, with at least (\\d+) orders',
+      'The outbox had reached our simulation’s limit of (\\d+) orders',
       (n) => Number(n) <= Number(count(({ isInOutbox }) => isInOutbox)),
     ),
     claim('All (\\d) workers were busy', (n) => n === count(({ hasWorker }) => hasWorker)),
@@ -219,28 +218,16 @@ function listClaims(order: OracleOrder, orders: readonly OracleOrder[], outcome:
 }
 
 function listTags(order: OracleOrder, orders: readonly OracleOrder[]): string[] {
-  const { charges, receipts, payments, lamp, isLost, isFlagged, failure } = order;
+  const { payments, lamp, isLost, isFlagged, failure } = order;
   const isRight = lamp !== undefined && payments.length === 1;
-  // A charge, or an error for an order that has one, ends a series of failures.
-  const breaks = orders.flatMap((other) => [
-    ...other.payments,
-    ...(other.payments[0] && other.failure ? [other.failure] : []),
-  ]);
-  const lastBreak = Math.max(0, ...breaks.map(({ id }) => id));
-  const streak = orders.filter((other) => (other.failure?.id ?? 0) > lastBreak).length;
-  const isUndisturbed = receipts.length === charges.length && receipts.every(isDelivered);
   const tags = {
     right: isRight,
     wrong: isLost || payments.length > 1,
     unknown: !lamp && order.isTrying,
     error: payments.length === 0 && !order.isTrying,
-    admitted: charges.length > 0,
-    impatient: isLost && isUndisturbed && !order.save && !order.eraser,
-    'crowded-out': order.reason === 'workers' && countRetrying(orders) > 0,
+    exhausted: order.reason === 'workers' && orders.filter(({ isStuck }) => isStuck).length === 4,
     'paid-twice': payments.length > 1,
     lost: isLost,
-    repeated: isRight && receipts.length > 1,
-    'no-sales': failure && payments.length === 0 && streak >= 5,
     unnoticed: isLost && !failure,
     caught: isLost && isFlagged,
     late: isRight && isFlagged,
@@ -296,7 +283,7 @@ describe('the judge of the store', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    const rareTags = ['impatient', 'crowded-out', 'repeated', 'no-sales', 'unnoticed', 'caught', 'late'];
+    const rareTags = ['exhausted', 'paid-twice', 'lost', 'unnoticed', 'caught', 'late'];
     checkOutcomes(runs, rareTags, (run) => {
       const readOrders = createOracle(run);
       return (outcome) => {

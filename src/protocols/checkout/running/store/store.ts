@@ -68,10 +68,10 @@ export function createStore({ lossyService, dashboard }: StoreOptions): RunningS
     lanes: ['customers', 'shop', 'payments', 'warehouse'],
     clientGroups: [{ label: 'Orders', nodes: ['customers'] }],
     statusNames: {
-      right: 'one lamp',
-      unknown: 'waiting',
+      right: 'paid once and shipped',
+      unknown: 'shop still trying',
       error: 'no sale',
-      wrong: dashboard ? 'paid, no lamp' : 'money lost',
+      wrong: dashboard ? 'paid, never shipped' : 'paid twice or never shipped',
     },
     gapUs: params.purchaseIntervalUs,
     recentCount: 4,
@@ -92,7 +92,7 @@ export function createStore({ lossyService, dashboard }: StoreOptions): RunningS
     sliders: {
       loss: {
         ...createLossSlider([['shop', lossyService]]),
-        label: lossyService === 'payments' ? 'Loss (Payments)' : 'Loss (warehouse)',
+        label: lossyService === 'payments' ? 'Messages lost (Payments)' : 'Messages lost (warehouse)',
       },
       // At its maximum, four workers are still enough for a shop that never retries.
       delay: {
