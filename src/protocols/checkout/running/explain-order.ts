@@ -1,18 +1,15 @@
 /** Says what became of an order, from its own messages and the crash that it met. */
 
+import { describeLoss, type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
-import type { EntryOf, Micros } from '#/engine/sim';
+import type { Micros } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
-import { hasOutbox, MAX_UNCONFIRMED, type ParcelParams, repeatsMessages } from './roles';
+import { hasOutbox, repeatsMessages, type ShopParams } from './roles';
 
-export interface Flight {
-  readonly sent: EntryOf<'sent'>;
-  end?: EntryOf<'delivered' | 'dropped'>;
-  /** The confirmation of a “ship”, or the rejection of an order. */
-  reply?: Flight;
-  /** For a “ship”: the shop's latest crash since it saved the order. */
-  readonly crash?: Crash | undefined;
-}
+/** Its subject is its order, with the shop's latest crash between the save and this message. */
+export type OrderMessage = LoggedMessage<
+  { readonly order: TrackedOrder; readonly crash: Crash | undefined } | undefined
+>;
 
 export interface Crash {
   readonly at: Micros;
@@ -23,18 +20,21 @@ export interface Crash {
 export type OrderState = 'unreached' | 'rejected' | 'waiting' | 'lost' | 'shipped' | 'ignored' | 'doubled';
 
 export interface TrackedOrder {
-  readonly invoked: EntryOf<'invoked'>;
+  readonly id: string;
+  readonly startUs: Micros;
   readonly number: number;
-  request?: Flight;
+  request?: OrderMessage;
   savedAt?: Micros;
   /** Whether the shop will send its “ship”, now or after a restart. */
   isPending: boolean;
+  /** Whether its first “ship” had to wait for a place in the batch. */
+  wasQueued?: boolean;
   /** The first “ship”, and the latest few. */
-  ships: readonly Flight[];
+  ships: readonly OrderMessage[];
   /** All that were sent. */
   shipCount: number;
   /** The first two that arrived. */
-  arrivals: readonly Flight[];
+  arrivals: readonly OrderMessage[];
   parcelCount: number;
   /** The shop's latest crash while the order was pending. */
   crash?: Crash;
@@ -49,22 +49,24 @@ export const isLost = ({ savedAt, parcelCount, isPending, ships }: TrackedOrder)
 export const countLost = (crash: Crash | undefined): number => crash?.erased.filter(isLost).length ?? 0;
 
 /** Returns what became of a message that was dropped, as in “got lost”. */
-export function describeDrop({ end }: Flight): string | undefined {
+export function describeDrop(message: LoggedMessage): string | undefined {
+  const { end } = message;
   if (end?.type !== 'dropped') return undefined;
-  if (end.reason === 'receiver down')
-    return `found ${end.to === 'payments' ? 'Payments' : `the ${end.to}`} down`;
-  return end.reason === 'cut' ? 'hit the cut link' : 'got lost';
+  return describeLoss(message) ?? `found ${end.to === 'payments' ? 'Payments' : `the ${end.to}`} down`;
 }
 
-function describeWaiting({ number, ships }: TrackedOrder, params: ParcelParams): string {
-  const drop = ships.map(describeDrop).find(Boolean);
-  const cause = drop
-    ? `A “ship” for #${number} ${drop}.`
-    : `The shop saved #${number}, and crashed before it sent “ship”.`;
-  return `${cause} The message is still in ${hasOutbox(params) ? 'the outbox, on disk' : 'the shop’s memory'}.`;
+const describeQueue = ({ number }: TrackedOrder, { batchSize }: ShopParams) =>
+  `The shop sends only its ${batchSize} oldest messages, so #${number} had to wait.`;
+
+function describeDelay(order: TrackedOrder, params: ShopParams): string {
+  const drop = order.ships.map(describeDrop).find(Boolean);
+  if (drop) return `A “ship” for #${order.number} ${drop}.`;
+  return order.wasQueued
+    ? describeQueue(order, params)
+    : `The shop saved #${order.number}, and crashed before it sent “ship”.`;
 }
 
-function describeLoss({ number, ships: [first], crash }: TrackedOrder, params: ParcelParams): string {
+function describeLostOrder({ number, ships: [first], crash }: TrackedOrder, params: ShopParams): string {
   if (!first)
     return `The shop saved #${number}, and crashed before it sent “ship”. Nothing on its disk remembers that step.`;
   if (!repeatsMessages(params))
@@ -74,10 +76,17 @@ function describeLoss({ number, ships: [first], crash }: TrackedOrder, params: P
   return `No “ship” for #${number} arrived. The next retry was only in memory, and the shop’s crash erased it.${total}`;
 }
 
-function describeParcel({ number, ships, arrivals: [arrival], savedAt = 0 }: TrackedOrder): string {
+function describeParcel(order: TrackedOrder, params: ShopParams): string {
+  const {
+    number,
+    ships,
+    arrivals: [arrival],
+    savedAt = 0,
+  } = order;
   const parcel = `The lamp left ${formatDuration((arrival?.end?.at ?? 0) - savedAt)} after the payment.`;
   const [first] = ships;
-  if (first?.crash) return `The shop crashed, but #${number} was in its outbox. ${parcel}`;
+  if (order.wasQueued) return `${describeQueue(order, params)} ${parcel}`;
+  if (first?.subject?.crash) return `The shop crashed, but #${number} was in its outbox. ${parcel}`;
   if (!first || first === arrival) return `The first “ship” for #${number} arrived. ${parcel}`;
   return `The first “ship” for #${number} ${describeDrop(first) ?? 'was slow'}, but a repeat arrived. ${parcel}`;
 }
@@ -89,26 +98,26 @@ function describeRepeat({ number, arrivals }: TrackedOrder): string {
   const { reply } = earlier;
   const drop = reply?.end && reply.end.id < later.sent.id && describeDrop(reply);
   if (drop) return `The “confirm” for #${number} ${drop}, so the shop repeated “ship”.`;
-  if (later.crash !== earlier.crash)
+  if (later.subject?.crash !== earlier.subject?.crash)
     return `The shop restarted with #${number} still in its outbox, so it repeated “ship”.`;
   const wait = formatDuration(later.sent.at - earlier.sent.at);
   return `After ${wait}, the shop had no “confirm” for #${number}, so it repeated “ship”.`;
 }
 
-function describeOrder(order: TrackedOrder, state: OrderState, params: ParcelParams): string {
+function describeOrder(order: TrackedOrder, state: OrderState, params: ShopParams): string {
   switch (state) {
     case 'unreached':
       return `Order #${order.number} found the shop down. The customer paid nothing, and gets no lamp.`;
     case 'rejected':
-      return `The shop already held ${MAX_UNCONFIRMED} unconfirmed messages, which is its limit. It rejected #${order.number}, and took no money.`;
+      return `Our simulation has room for only ${params.maxUnconfirmed} unconfirmed messages. So the shop rejected #${order.number}, and took no money.`;
     case 'waiting':
-      return describeWaiting(order, params);
+      return `${describeDelay(order, params)} The message is still in ${hasOutbox(params) ? 'the outbox, on disk' : 'the shop’s memory'}.`;
     case 'lost':
-      return describeLoss(order, params);
+      return describeLostOrder(order, params);
     case 'shipped':
-      return describeParcel(order);
+      return describeParcel(order, params);
     case 'ignored':
-      return `${describeParcel(order)} The warehouse ignored a second copy, because it knew the number.`;
+      return `${describeParcel(order, params)} The warehouse ignored a second copy, because it knew the number.`;
     case 'doubled':
       return `${describeRepeat(order)} The warehouse sent a lamp for each copy.`;
   }
@@ -129,22 +138,18 @@ function listMarks({ savedAt, crash, arrivals, parcelCount }: TrackedOrder, stat
 }
 
 /** Returns the explanation of the order as it is now. Messages that are still under way get their ends later. */
-export function explainOrder(
-  order: TrackedOrder,
-  state: OrderState,
-  params: ParcelParams,
-): () => Explanation {
+export function explainOrder(order: TrackedOrder, state: OrderState, params: ShopParams): () => Explanation {
   const text = describeOrder(order, state, params);
   const marks = listMarks(order, state);
-  const flights = [order.request, ...order.ships, ...order.arrivals].flatMap((flight) => [
-    flight,
-    flight?.reply,
+  const messages = [order.request, ...order.ships, ...order.arrivals].flatMap((message) => [
+    message,
+    message?.reply,
   ]);
   const omitsRepeats = order.shipCount > new Set([...order.ships, ...order.arrivals]).size;
   return () => ({
     text,
     omitsRepeats,
     marks,
-    entries: flights.flatMap((flight) => [flight?.sent ?? [], flight?.end ?? []].flat()),
+    entries: listEntries(messages),
   });
 }

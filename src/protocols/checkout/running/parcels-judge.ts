@@ -1,7 +1,7 @@
 /** Follows each order to its parcels. A paid order is wrong once it has two, or once nothing can bring it one. */
 
 import { asMessage } from '#/engine/contracts/selectors';
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
 import { getOrderNumber } from '../customer';
@@ -10,12 +10,12 @@ import {
   type Crash,
   countLost,
   explainOrder,
-  type Flight,
   isLost,
+  type OrderMessage,
   type OrderState,
   type TrackedOrder,
 } from './explain-order';
-import { hasOutbox, MAX_UNCONFIRMED, type ParcelMessages, type ParcelParams, repeatsMessages } from './roles';
+import { hasOutbox, type ParcelMessages, repeatsMessages, type ShopParams } from './roles';
 
 /**
  * `impatient`: it was doubled although none of its messages was dropped, and no crash hit it.
@@ -48,9 +48,12 @@ const STATUSES: Readonly<Record<OrderState, Status>> = {
 };
 /** More than can be under way at once. */
 const RECENT_SHIPS = 6;
+/** How many fit the stage. */
+export const SHOWN_ORDERS = 6;
+const REPLY_KINDS = ['shipped', 'error'];
 
-const isUnderWay = ({ end }: Flight) => !end;
-const isDropped = (flight?: Flight) => flight?.end?.type === 'dropped';
+const isUnderWay = ({ end }: OrderMessage) => !end;
+const isDropped = (message?: OrderMessage) => message?.end?.type === 'dropped';
 
 /** Returns undefined while the order takes its usual course to its first parcel. */
 function getState(order: TrackedOrder): OrderState | undefined {
@@ -61,10 +64,12 @@ function getState(order: TrackedOrder): OrderState | undefined {
   if (parcelCount === 1) return order.arrivals.length > 1 ? 'ignored' : 'shipped';
   if (isLost(order)) return 'lost';
   if (!order.isPending) return order.state;
-  return ships.some(isDropped) || (order.crash && ships.length === 0) ? 'waiting' : order.state;
+  return order.wasQueued || ships.some(isDropped) || (order.crash && ships.length === 0)
+    ? 'waiting'
+    : order.state;
 }
 
-function listTags(order: TrackedOrder, state: OrderState, { notifyDelayUs }: ParcelParams): ParcelTag[] {
+function listTags(order: TrackedOrder, state: OrderState, { notifyDelayUs }: ShopParams): ParcelTag[] {
   const { ships, arrivals, crash, savedAt = 0 } = order;
   const tags: ParcelTag[] = [STATUSES[state]];
   const hasFault = crash || ships.some((ship) => isDropped(ship) || isDropped(ship.reply));
@@ -75,13 +80,14 @@ function listTags(order: TrackedOrder, state: OrderState, { notifyDelayUs }: Par
 }
 
 export function createParcelsJudge(
-  params: ParcelParams,
+  params: ShopParams,
   report: (outcome: Outcome<ParcelTag>) => void,
 ): RunningJudge<ParcelFacts> {
   const orders = new Map<number, TrackedOrder>();
-  const flights = new Map<string, { readonly flight: Flight; readonly order: TrackedOrder }>();
-  /** The latest message that arrived, which a reply or a parcel in the same event is for. */
-  let delivered: Flight | undefined;
+  const ledger = new Ledger<OrderMessage['subject']>((sent) => {
+    const order = orders.get(asMessage<ParcelMessages>(sent).body.orderNumber);
+    return order && { order, crash: order.crash };
+  }, REPLY_KINDS);
   let paid: readonly TrackedOrder[] = [];
   let isInterrupted = false;
   let lostCount = 0;
@@ -89,7 +95,7 @@ export function createParcelsJudge(
 
   function show(order: TrackedOrder): void {
     if (order.savedAt === undefined || paid.includes(order)) return;
-    paid = [...paid.slice(1 - MAX_UNCONFIRMED), order].sort((a, b) => a.number - b.number);
+    paid = [...paid.slice(1 - SHOWN_ORDERS), order].sort((a, b) => a.number - b.number);
   }
 
   function judge(order: TrackedOrder, nowUs: Micros): void {
@@ -100,37 +106,38 @@ export function createParcelsJudge(
     order.state = state;
     if (state === 'lost') lostCount++;
     show(order);
-    const { op: id, node, at: startUs } = order.invoked;
+    const { id, startUs } = order;
     const tags = listTags(order, state, params);
     const explain = explainOrder(order, state, params);
-    report({ id, node, startUs, endUs: nowUs, status: STATUSES[state], listTags: () => tags, explain });
+    report({
+      id,
+      node: 'customers',
+      startUs,
+      endUs: nowUs,
+      status: STATUSES[state],
+      listTags: () => tags,
+      explain,
+    });
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
-    const { kind, body } = asMessage<ParcelMessages>(sent);
-    const order = orders.get(body.orderNumber);
-    if (!order || kind === 'confirmed') return;
-    const flight: Flight = { sent, crash: order.crash };
-    flights.set(getMessageKey(sent), { flight, order });
-    if (kind === 'order') order.request = flight;
+  function onSent(order: TrackedOrder, message: OrderMessage): void {
+    const { kind, at } = message.sent;
+    if (kind === 'order') order.request = message;
+    // The customer is thanked right after the first “ship”, unless that must wait.
+    else if (kind === 'confirmed') order.wasQueued = order.shipCount === 0;
     else if (kind === 'ship') {
-      order.ships = [...order.ships.slice(0, 1), ...order.ships.slice(1).slice(1 - RECENT_SHIPS), flight];
+      order.ships = [...order.ships.slice(0, 1), ...order.ships.slice(1).slice(1 - RECENT_SHIPS), message];
       order.shipCount++;
       order.isPending = repeatsMessages(params);
-    } else if (delivered) delivered.reply = flight;
-    judge(order, sent.at);
+    }
+    judge(order, at);
   }
 
-  function onEnded(end: EntryOf<'delivered' | 'dropped'>): void {
-    const { flight, order } = flights.get(getMessageKey(end)) ?? {};
-    if (!flight || !order) return;
-    flights.delete(getMessageKey(end));
-    flight.end = end;
+  function onEnded(order: TrackedOrder, message: OrderMessage, end: EntryOf<'delivered' | 'dropped'>): void {
     if (end.type === 'delivered') {
-      delivered = flight;
       if (end.kind === 'shipped') order.isPending = false;
       if (end.kind === 'ship') {
-        order.arrivals = [...order.arrivals, flight].slice(0, 2);
+        order.arrivals = [...order.arrivals, message].slice(0, 2);
         // The warehouse has yet to handle it, and then saves a parcel or only confirms.
         return;
       }
@@ -154,7 +161,7 @@ export function createParcelsJudge(
 
   function onShopCrashed(at: Micros): void {
     const pending = [...orders.values()].filter(({ isPending }) => isPending);
-    isInterrupted = pending.some((order) => order.ships.length === 0 && !order.crash);
+    isInterrupted = pending.some((order) => order.ships.length === 0 && !order.crash && !order.wasQueued);
     const crash: Crash = { at, erased: hasOutbox(params) ? [] : pending };
     for (const order of pending) {
       order.crash = crash;
@@ -165,10 +172,12 @@ export function createParcelsJudge(
 
   return {
     onEntry(entry: Entry) {
+      const message = ledger.read(entry);
       if (entry.type === 'invoked') {
         const number = getOrderNumber(entry.op);
         orders.set(number, {
-          invoked: entry,
+          id: entry.op,
+          startUs: entry.at,
           number,
           isPending: false,
           ships: [],
@@ -176,8 +185,8 @@ export function createParcelsJudge(
           arrivals: [],
           parcelCount: 0,
         });
-      } else if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
+      } else if (message?.subject && message.end) onEnded(message.subject.order, message, message.end);
+      else if (message?.subject) onSent(message.subject.order, message);
       else if (entry.type === 'persisted') onPersisted(entry);
       else if (entry.type === 'crashed' && entry.node === 'shop') onShopCrashed(entry.at);
       else if (entry.type === 'restarted' && entry.node === 'shop') isInterrupted = false;

@@ -1,21 +1,29 @@
 import { group, range, sum } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { createSnapshot } from '#/engine/results/snapshot';
-import { createEndlessSimulation, type KeptOutcome } from '#/engine/running/endless-run';
-import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
-import type { Change, Design } from '#/engine/running/session';
 import {
-  type Claim,
-  checkClaims,
-  type TracedMessage,
-  traceMessages,
-} from '#/engine/running/trace-oracle.fixture';
-import type { Entry, HistoryEvent, Json } from '#/engine/sim';
+  checkOutcomes,
+  claim,
+  crash,
+  cut,
+  type PlayedRun,
+  playRuns,
+  playScript,
+  REPAIR,
+  replayRun,
+  restart,
+  set,
+} from '#/engine/running/conformance.fixture';
+import type { KeptOutcome } from '#/engine/running/endless-run';
+import { listFinalOutcomes } from '#/engine/running/random-play.fixture';
+import { type Design, type Script, Session } from '#/engine/running/session';
+import { type Claim, type TracedMessage, traceMessages } from '#/engine/running/trace-oracle.fixture';
+import type { Entry, Json } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { parcelsSpec } from '../small-shop-spec';
 import type { Order } from '../types';
 import { parcels } from './parcels';
 import type { ParcelFacts } from './parcels-judge';
+import { readEnd } from './read-end.fixture';
 
 const DESIGNS: readonly Design[] = [
   { params: {} },
@@ -23,45 +31,21 @@ const DESIGNS: readonly Design[] = [
   { params: { notification: 'outbox' } },
   { params: { notification: 'outbox', deduplicates: true } },
 ];
+/** Short plays reach these limits. */
+const SMALL_DESIGNS = DESIGNS.map(({ params }) => ({
+  params: { ...params, batchSize: 4, maxUnconfirmed: 8 },
+}));
 const LINK = 'shop-warehouse';
 const DROP = '(got lost|hit the cut link|found the \\w+ down)';
 
-/** A number waits for that many gaps. */
-function play(...steps: (Change | number)[]) {
-  const recording = recordSession(parcels, DESIGNS);
-  for (const step of [...steps, { type: 'repair' } as const, 8])
-    if (typeof step === 'number') recording.waitGaps(step);
-    else recording.session.apply(step);
-  return recording;
-}
-
-const plays = [
-  ...range(48).map((seed) => playRandomly(parcels, DESIGNS, seed)),
-  // Random play seldom has a long outage, or lets a repeat overtake.
-  play({ type: 'cut', link: LINK }, 9, { type: 'crash', node: 'shop' }, 20),
-  play(
-    { type: 'set', slider: 'delay', value: 600 },
-    4.625,
-    { type: 'crash', node: 'shop' },
-    {
-      type: 'set',
-      slider: 'delay',
-      value: 120,
-    },
-    { type: 'restart', node: 'shop' },
-    2,
-  ),
+// Random play seldom has a long outage, or lets a repeat overtake.
+const SCRIPTS: readonly Script[] = [
+  [cut(LINK), 9, crash('shop'), 20],
+  [crash('warehouse'), 7],
+  [set('delay', 600), 4.625, crash('shop'), set('delay', 120), restart('shop'), 2],
 ];
-const runs = plays.flatMap(({ session, runs: recorded }) => {
-  return recorded.map((run, row) => ({
-    ...run,
-    params: DESIGNS[row]?.params ?? {},
-    facts: session.runs[row]?.getMoment().facts as ParcelFacts,
-    openIds: session.runs[row]?.openRequests.map(({ id }) => id) ?? [],
-    nowUs: session.nowUs,
-  }));
-});
-type Run = (typeof runs)[number];
+const scripts = SCRIPTS.map((script) => [...script, REPAIR, 8]);
+const runs = [...playRuns(parcels, DESIGNS, 24, scripts), ...playRuns(parcels, SMALL_DESIGNS, 48, scripts)];
 
 const getNumber = (value: Json) => (value as Order).orderNumber;
 const toNumber = (id: string) => Number(id.split('/')[1]);
@@ -71,13 +55,13 @@ function describeFate({ sent, fate }: TracedMessage) {
 }
 
 /** Rebuilds the orders as they were after an event, from the raw trace. What the shop holds is read from its timers and disk. */
-function createOracle({ trace }: Run) {
+function createOracle({ trace }: PlayedRun) {
   const messages = group(traceMessages(trace), ({ sent }) => getNumber(sent.body));
   const writes = trace.filter((entry) => entry.type === 'persisted');
   const writesByNumber = group(writes, ({ value }) => getNumber(value));
   const timers = group(
     trace.filter((entry) => 'name' in entry),
-    ({ name }) => Number(name.split(' ')[1]),
+    ({ name }) => Number(name.split(' ').at(-1)),
   );
   const outboxes = writes.filter(({ key }) => key === 'outbox');
   const crashes = trace.filter(({ type, node }) => type === 'crashed' && node === 'shop');
@@ -95,14 +79,17 @@ function createOracle({ trace }: Run) {
     const [[save], lamps, ships] = [find('orders'), find('parcels'), list('ship')];
     const ownCrashes = crashes.filter((crash) => save && crash.id > save.id && isPast(crash));
     const timer = timers.get(number)?.findLast(isPast);
-    const isTimerSet = timer?.type === 'timer set';
-    const eraser = isTimerSet ? ownCrashes.find(({ id }) => id > timer.id) : undefined;
+    const isQueued = list('confirmed').some(({ sent }) => sent.id < (ships[0]?.sent.id ?? Infinity));
+    const isDue = timer?.type === 'timer set' || (isQueued && ships.length === 0);
+    const eraser = timer && isDue ? ownCrashes.find(({ id }) => id > timer.id) : undefined;
     const isInOutbox = ((outboxes.findLast(isPast)?.value ?? []) as Json[]).map(getNumber).includes(number);
-    const isHeld = isInOutbox || (isTimerSet && !eraser);
+    const isHeld = isInOutbox || (isDue && !eraser);
     const isUnshipped = save !== undefined && lamps.length === 0;
     const isLost = isUnshipped && !isHeld && ships.every(({ end }) => end);
     const hasFailed =
-      ships.some(describeFate) || ownCrashes.some(({ id }) => id < (ships[0]?.sent.id ?? Infinity));
+      isQueued ||
+      ships.some(describeFate) ||
+      ownCrashes.some(({ id }) => id < (ships[0]?.sent.id ?? Infinity));
     const arrivals = ships
       .filter(({ fate }) => fate === 'delivered')
       .sort((a, b) => (a.end?.id ?? 0) - (b.end?.id ?? 0));
@@ -117,6 +104,7 @@ function createOracle({ trace }: Run) {
       eraser,
       isInOutbox,
       isHeld,
+      isQueued,
       isLost,
       isUnshipped,
       hasFailed,
@@ -128,7 +116,12 @@ function createOracle({ trace }: Run) {
 }
 type OracleOrder = ReturnType<ReturnType<typeof createOracle>>[number];
 
-function listClaims(order: OracleOrder, orders: readonly OracleOrder[], outcome: KeptOutcome): Claim[] {
+function listClaims(
+  order: OracleOrder,
+  orders: readonly OracleOrder[],
+  outcome: KeptOutcome,
+  readOrders: (event: number) => OracleOrder[],
+): Claim[] {
   const { list, save, lamps, ships, arrivals, crashes } = order;
   const [first] = ships;
   const [earlier, later] = arrivals.slice(0, 2).sort((a, b) => a.sent.id - b.sent.id);
@@ -139,18 +132,19 @@ function listClaims(order: OracleOrder, orders: readonly OracleOrder[], outcome:
   /** A message that a sentence names must be in the lanes. */
   const getShownFate = (message: TracedMessage | undefined) =>
     message && entries.includes(message.sent) ? (describeFate(message) ?? message.fate) : 'not shown';
-  const claim = (source: string, holds: (...groups: string[]) => unknown): Claim => [
-    new RegExp(source),
-    (...groups) => expect(holds(...groups)).toBeTruthy(),
-  ];
   return [
     claim('Order #N found the shop down', () => getShownFate(list('order')[0]) === 'found the shop down'),
     claim('The customer paid nothing, and gets no lamp', () => !save && lamps.length === 0),
     claim(
-      'The shop already held (\\d) unconfirmed messages, which is its limit',
+      'Our simulation has room for only (\\d+) unconfirmed messages',
       (count) => orders.filter(({ isHeld }) => isHeld).length === Number(count),
     ),
-    claim('It rejected #N, and took no money', () => !save && list('error').length === 1),
+    claim('So the shop rejected #N, and took no money', () => !save && list('error').length === 1),
+    claim('The shop sends only its (\\d+) oldest messages, so #N had to wait', (count) => {
+      const thankedIn = list('confirmed')[0]?.sent.event ?? 0;
+      const older = readOrders(thankedIn).filter(({ isHeld, number }) => isHeld && number < order.number);
+      return order.isQueued && older.length >= Number(count);
+    }),
     claim(`A “ship” for #N ${DROP}`, (fate) => ships.map(getShownFate).includes(fate)),
     claim('The shop saved #N, and crashed before it sent “ship”', () => crashes.length > 0 && !first),
     claim('The message is still in the outbox, on disk', () => order.isInOutbox),
@@ -164,7 +158,7 @@ function listClaims(order: OracleOrder, orders: readonly OracleOrder[], outcome:
       () => order.eraser && !order.isInOutbox,
     ),
     claim(
-      'So far, that crash has lost (\\d) orders',
+      'So far, that crash has lost (\\d+) orders',
       (count) => countLostWith(order, orders) === Number(count),
     ),
     claim(
@@ -230,16 +224,8 @@ function listTags(order: OracleOrder, orders: readonly OracleOrder[]): string[] 
 describe('the judge of parcels', () => {
   it('finds exactly the lost and doubled orders that the spec finds in the whole history', () => {
     for (const run of runs) {
-      const history: HistoryEvent[] = [];
-      const simulation = createEndlessSimulation(parcels, run.params, { trace: null, history });
-      for (const entry of run.trace) {
-        if (entry.type !== 'command') continue;
-        while (simulation.index < entry.event - 1) simulation.next();
-        expect(simulation.apply(entry.command, entry.at)).toBeNull();
-      }
-      while ((simulation.nextAt() ?? Infinity) <= run.nowUs) simulation.next();
-      const state = { view: simulation.view(), history, metrics: null };
-      const snapshot = createSnapshot(parcels.scenario, parcels.module, parcelsSpec, state, false);
+      const snapshot = replayRun(parcels, parcelsSpec, run);
+      const { facts, openIds } = readEnd(parcels, run);
       const { extra, parcelsWithoutOrder, involved } = parcelsSpec.measure(snapshot) as {
         extra: number;
         parcelsWithoutOrder: number;
@@ -248,30 +234,26 @@ describe('the judge of parcels', () => {
       const listNumbers = (effects: { value: Json }[]) =>
         effects
           .map(({ value }) => getNumber(value))
-          .filter((number) => !run.openIds.map(toNumber).includes(number));
+          .filter((number) => !openIds.map(toNumber).includes(number));
       const lost = listNumbers(involved.unshipped);
       const wrong = listFinalOutcomes(run).filter(({ status }) => status === 'wrong');
       expect(new Set(wrong.map(({ id }) => toNumber(id)))).toEqual(
         new Set([...lost, ...listNumbers(involved.repeatedParcels)]),
       );
-      expect(run.facts).toMatchObject({ lostCount: lost.length, extraCount: extra, waitingCount: 0 });
+      expect(facts).toMatchObject({ lostCount: lost.length, extraCount: extra, waitingCount: 0 });
       expect(parcelsWithoutOrder).toBe(0);
-      expect(run.openIds.length).toBeLessThanOrEqual(2);
+      expect(openIds.length).toBeLessThanOrEqual(2);
       if (run.params.notification) expect(lost).toEqual([]);
       if (run.params.deduplicates) expect(extra).toBe(0);
     }
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    const seen = new Set<string>();
-    const known = new Set<string>(['impatient', 'mass-loss', 'late']);
-    for (const run of runs) {
+    checkOutcomes(runs, ['impatient', 'mass-loss', 'late'], (run) => {
       const readOrders = createOracle(run);
-      for (const outcome of run.outcomes.keys()) {
+      return (outcome) => {
         const orders = readOrders(outcome.moment.view.index);
         const order = orders.find(({ number }) => number === toNumber(outcome.id)) as OracleOrder;
-        const tags = listTags(order, orders);
-        expect([outcome.status, outcome.listTags()]).toEqual([tags[0], tags]);
         const { paid, isInterrupted: _, ...numbers } = outcome.moment.facts as ParcelFacts;
         expect(numbers).toEqual({
           pending: orders.filter(({ isHeld }) => isHeld).map(({ number }) => number),
@@ -283,22 +265,21 @@ describe('the judge of parcels', () => {
         });
         for (const { number, parcelCount } of paid)
           expect(parcelCount).toBe(orders.find((other) => other.number === number)?.lamps.length);
-        const claims = listClaims(order, orders, outcome);
-        checkClaims(outcome.explain().text.replaceAll(`#${order.number}`, '#N'), claims, seen);
-        for (const tag of tags) seen.add(tag);
-        for (const [pattern] of claims) known.add(pattern.source);
-      }
-    }
-    expect([...known].filter((source) => !seen.has(source))).toEqual([]);
+        const normalize = (text: string) => text.replaceAll(`#${order.number}`, '#N');
+        return {
+          tags: listTags(order, orders),
+          claims: listClaims(order, orders, outcome, readOrders),
+          normalize,
+        };
+      };
+    });
   });
 });
 
 it('says that the delay crosses its limit exactly where it sends extra lamps', () => {
   const { min = 0, max = 0, step, describeLimit } = parcels.sliders.delay ?? {};
   for (const value of range(min, max + 1, step)) {
-    const { session, waitGaps } = recordSession(parcels, DESIGNS);
-    session.apply({ type: 'set', slider: 'delay', value });
-    waitGaps(9);
+    const { session } = playScript(parcels, DESIGNS, [set('delay', value), 9]);
     const isCrossed = describeLimit?.(session.settings.values).isCrossed;
     expect(session.runs.map(({ wrongCount }) => wrongCount > 0)).toEqual([
       false,
@@ -307,4 +288,16 @@ it('says that the delay crosses its limit exactly where it sends extra lamps', (
       false,
     ]);
   }
+});
+
+it('goes on selling through a long outage of the warehouse, and then ships each order once', () => {
+  const session = new Session(parcels, DESIGNS.slice(2));
+  const readFacts = () => session.runs.map((run) => run.getMoment().facts as ParcelFacts);
+  session.apply(crash('warehouse'));
+  session.advance(400 * parcels.gapUs);
+  expect(readFacts()).toMatchObject([{ waitingCount: 400 }, { waitingCount: 400 }]);
+  session.apply(REPAIR);
+  session.advance(412 * parcels.gapUs);
+  const done = { waitingCount: 0, lostCount: 0, extraCount: 0 };
+  expect(readFacts()).toMatchObject([done, done]);
 });
