@@ -1,5 +1,6 @@
 /** Says where the time of a menu went, or which of its messages failed. */
 
+import { describeLoss, type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { EntryOf, Micros } from '#/engine/sim';
 import { ms } from '#/engine/units';
@@ -7,16 +8,11 @@ import type { MenuParams } from '../roles';
 import { formatLoadTime, SLOW_THRESHOLD_MS } from '../spec';
 import { HEDGE_US } from './roles';
 
-export interface Flight {
-  readonly sent: EntryOf<'sent'>;
-  end?: EntryOf<'delivered' | 'dropped'>;
-}
-
 /** A request, and its answer. */
 export interface Trip {
   readonly firstDish: number;
-  readonly request: Flight;
-  answer?: Flight;
+  readonly request: LoggedMessage;
+  answer?: LoggedMessage;
   /** When the server crashed while it worked on the request. */
   crashUs?: Micros;
 }
@@ -46,11 +42,10 @@ export const isHedged = ({ trips }: Visit): boolean => trips[1]?.firstDish === 1
 
 function describeFailure({ request, answer, crashUs }: Trip, name: string): string | null {
   if (crashUs !== undefined) return `The server crashed while it worked on the ${name}.`;
-  const { end } = answer ?? request;
-  if (end?.type !== 'dropped') return null;
+  const message = answer ?? request;
+  if (message.end?.type !== 'dropped') return null;
   const subject = answer ? `The answer to the ${name}` : `The ${name}`;
-  if (end.reason === 'receiver down') return `${subject} found the server down.`;
-  return `${subject} ${end.reason === 'cut' ? 'hit the cut link' : 'got lost'}.`;
+  return `${subject} ${describeLoss(message) ?? 'found the server down'}.`;
 }
 
 function describeVisit(visit: Visit, result: VisitResult, strategy: MenuParams['strategy']): string {
@@ -98,8 +93,6 @@ export function explainVisit(
   return () => ({
     text,
     marks,
-    entries: visit.trips
-      .flatMap(({ request, answer }) => [request.sent, request.end, answer?.sent, answer?.end])
-      .filter((entry) => entry !== undefined),
+    entries: listEntries(visit.trips.flatMap(({ request, answer }) => [request, answer])),
   });
 }

@@ -1,18 +1,23 @@
 import { cross, range, sum } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { createSnapshot } from '#/engine/results/snapshot';
-import { createEndlessSimulation } from '#/engine/running/endless-run';
-import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
-import type { Change } from '#/engine/running/session';
+import {
+  checkOutcomes,
+  crash,
+  playRuns,
+  playScript,
+  replayRun,
+  restart,
+  set,
+} from '#/engine/running/conformance.fixture';
+import { listFinalOutcomes } from '#/engine/running/random-play.fixture';
 import {
   type Claim,
-  checkClaims,
   checkOperations,
   parseMs,
   type TracedMessage,
   traceMessages,
 } from '#/engine/running/trace-oracle.fixture';
-import type { Entry, HistoryEvent } from '#/engine/sim';
+import type { Entry } from '#/engine/sim';
 import { measureMenu, menuSpec } from '../spec';
 import { HEDGE_US, menuVisits as system } from './menu-visits';
 import type { VisitFacts } from './visits-judge';
@@ -25,25 +30,11 @@ const DESIGNS = [
 ];
 const FATES = { 'got lost': 'lost', 'hit the cut link': 'cut', 'found the server down': 'receiver down' };
 
-/** A number waits for that many gaps. */
-function play(...steps: (Change | number)[]) {
-  const recording = recordSession(system, DESIGNS);
-  for (const step of steps)
-    if (typeof step === 'number') recording.wait(Math.round(step * system.gapUs));
-    else recording.session.apply(step);
-  return recording;
-}
-
-const set = (slider: string, value: number): Change => ({ type: 'set', slider, value });
-
-const runs = [
-  ...range(24).map((seed) => playRandomly(system, DESIGNS, seed)),
-  // Random play seldom has these: a crash during the work, a long menu nearby, and a mild loss.
-  play(1.02, { type: 'crash', node: 'server' }, { type: 'restart', node: 'server' }, 2),
-  play(set('dishes', 30), 2, set('distance', 17_000), 2, set('loss', 25), 20),
-].flatMap(({ runs: recorded }) =>
-  recorded.map((run, row) => ({ ...run, params: DESIGNS[row]?.params ?? {} })),
-);
+// Random play seldom has these: a crash during the work, a long menu nearby, and a mild loss.
+const runs = playRuns(system, DESIGNS, 24, [
+  [1.02, crash('server'), restart('server'), 2],
+  [set('dishes', 30), 2, set('distance', 17_000), 2, set('loss', 25), 20],
+]);
 
 const getRange = ({ sent }: TracedMessage) => sent.body as { from: number; count: number };
 
@@ -144,18 +135,7 @@ function readVisit(trace: readonly Entry[], id: string) {
 describe('the judge of Nora’s visits', () => {
   it('finds exactly the waits and the slow menus that the spec finds in the whole history', () => {
     for (const run of runs) {
-      const history: HistoryEvent[] = [];
-      const simulation = createEndlessSimulation(system, run.params, { trace: null, history });
-      for (const entry of run.trace) {
-        if (entry.type !== 'command') continue;
-        while (simulation.index < entry.event - 1) simulation.next();
-        simulation.apply(entry.command, entry.at);
-      }
-      while (simulation.index < Number(run.trace.at(-1)?.event)) simulation.next();
-      const state = { view: simulation.view(), history, metrics: null };
-      const { waitsMs, slowMenus } = measureMenu(
-        createSnapshot(system.scenario, system.module, menuSpec, state, false),
-      );
+      const { waitsMs, slowMenus } = measureMenu(replayRun(system, menuSpec, run));
       const loaded = listFinalOutcomes(run).filter(({ status }) => status !== 'error');
       expect(loaded.map(({ startUs, endUs }) => Math.round((endUs - startUs) / 1000))).toEqual(waitsMs);
       expect(loaded.filter(({ status }) => status === 'unsynced')).toHaveLength(slowMenus);
@@ -164,28 +144,30 @@ describe('the judge of Nora’s visits', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    const seen = new Set<string>();
-    const known = new Set<string>();
-    for (const run of runs) {
-      let lateCount = 0;
-      for (const outcome of listFinalOutcomes(run)) {
-        const { claims, tags, wait, requestCount } = readVisit(run.trace, outcome.id);
-        expect(outcome.listTags()).toEqual(Object.entries(tags).flatMap(([tag, is]) => (is ? tag : [])));
-        checkClaims(outcome.explain().text, claims, seen);
-        lateCount += Number(!tags.right);
-        const read = (id: string) => system.gauges[id]?.read(outcome.moment.facts as VisitFacts, 0).value;
-        expect(['wait', 'late', 'requests'].map(read)).toEqual([wait, lateCount, requestCount]);
-        for (const tag of outcome.listTags()) seen.add(tag);
-        for (const name of [...Object.keys(tags), ...claims.map(([{ source }]) => source)]) known.add(name);
-      }
-    }
-    expect([...known].filter((name) => !seen.has(name))).toEqual([]);
+    checkOutcomes(
+      runs,
+      ['right', 'unsynced', 'error', 'long-chain', 'needless-hedge', 'rescued'],
+      ({ trace }) => {
+        let lateCount = 0;
+        return ({ id, moment }) => {
+          const { claims, tags, wait, requestCount } = readVisit(trace, id);
+          lateCount += Number(!tags.right);
+          const read = (gauge: string) => system.gauges[gauge]?.read(moment.facts as VisitFacts, 0).value;
+          expect(['wait', 'late', 'requests'].map(read)).toEqual([wait, lateCount, requestCount]);
+          return { claims, tags: Object.entries(tags).flatMap(([tag, is]) => (is ? tag : [])) };
+        };
+      },
+    );
   });
 });
 
 it('names the limit that each distance and length of the menu crosses', () => {
   for (const [distance, dishes] of cross(range(0, 17_001, 1700), range(6, 31, 6))) {
-    const { session, runs: recorded } = play(set('distance', distance), set('dishes', dishes), 0.99);
+    const { session, runs: recorded } = playScript(system, DESIGNS, [
+      set('distance', distance),
+      set('dishes', dishes),
+      0.99,
+    ]);
     const tags = recorded.flatMap(listFinalOutcomes).flatMap((outcome) => outcome.listTags());
     const { text = '', isCrossed } = system.sliders.distance?.describeLimit?.(session.settings.values) ?? {};
     expect(isCrossed).toBe(tags.includes('error') || tags.includes('needless-hedge'));

@@ -1,14 +1,13 @@
 /** Judges each of Nora's visits: whether the menu loaded, and within a second. */
 
 import { sum } from 'd3-array';
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { EntryOf, Params } from '#/engine/sim';
 import type { MenuMessages, MenuParams } from '../roles';
 import { US_PER_KM } from '../spec';
 import {
   explainVisit,
-  type Flight,
   isAnswered,
   isHedged,
   isSlow,
@@ -39,7 +38,7 @@ export interface VisitFacts {
 const isWorkedOn = ({ request, answer, crashUs }: Trip) =>
   request.end?.type === 'delivered' && !answer && crashUs === undefined;
 
-const isNear = (flight: Flight | undefined) =>
+const isNear = (flight: LoggedMessage | undefined) =>
   flight?.end !== undefined && flight.end.at - flight.sent.at <= START_KM * US_PER_KM;
 
 function listTags(visit: Visit, { isRescued }: VisitResult, status: Status): VisitTag[] {
@@ -55,25 +54,19 @@ export function createVisitsJudge(
   report: (outcome: Outcome<VisitTag>) => void,
 ): RunningJudge<VisitFacts> {
   const strategy = params.strategy as MenuParams['strategy'];
-  const underWay = new Map<string, Flight>();
+  const ledger = new Ledger(({ body }) => body as MenuMessages['request']);
   let dishCount = 0;
   let visit: Visit;
   let facts: VisitFacts = { dishCount, loadedDishes: [], isLoading: false, latest: null, lateCount: 0 };
 
-  function onSent(sent: EntryOf<'sent'>): void {
-    const { from: firstDish } = sent.body as MenuMessages['request'];
-    const flight = { sent };
-    underWay.set(getMessageKey(sent), flight);
+  function onSent(message: LoggedMessage, firstDish: number): void {
     const trip = visit.trips.find((other) => other.firstDish === firstDish && isWorkedOn(other));
-    if (sent.kind === 'request') visit.trips.push({ firstDish, request: flight });
-    else if (trip) trip.answer = flight;
+    if (message.sent.kind === 'request') visit.trips.push({ firstDish, request: message });
+    else if (trip) trip.answer = message;
   }
 
-  function onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {
-    (underWay.get(getMessageKey(end)) as Flight).end = end;
-    underWay.delete(getMessageKey(end));
-    if (end.type === 'dropped' || end.kind !== 'answer' || !facts.isLoading) return;
-    const { from, count } = end.body as MenuMessages['answer'];
+  function onAnswer({ from, count }: MenuMessages['answer']): void {
+    if (!facts.isLoading) return;
     const dishes = Array.from({ length: count }, (_, index) => from + index);
     facts = { ...facts, loadedDishes: [...facts.loadedDishes, ...dishes] };
   }
@@ -100,8 +93,9 @@ export function createVisitsJudge(
 
   return {
     onEntry(entry) {
-      if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onMessageEnd(entry);
+      const message = ledger.read(entry);
+      if (message && !message.end) onSent(message, message.subject.from);
+      else if (entry.type === 'delivered' && message?.sent.kind === 'answer') onAnswer(message.subject);
       else if (entry.type === 'completed') onCompleted(entry);
       else if (entry.type === 'command' && entry.command.verb === 'set' && entry.command.param === 'dishes')
         dishCount = Number(entry.command.value);
