@@ -1,5 +1,6 @@
 /** Says how the picture on Sam's tablet got its age, and what the buffer did with a new picture. */
 
+import { describeLoss, type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { EntryOf, Micros } from '#/engine/sim';
 import { formatCount, formatDuration, formatList } from '#/engine/text';
@@ -15,14 +16,11 @@ export interface Picture {
   readonly invoked: EntryOf<'invoked'>;
   readonly number: number;
   readonly bytes: number;
-  sent?: EntryOf<'sent'>;
-  end?: EntryOf<'delivered' | 'dropped'>;
+  /** Undefined while it is in the buffer. */
+  message?: LoggedMessage;
 }
 
 type LaneMark = Explanation['marks'][number];
-
-const listEntries = (...pictures: (Picture | null)[]) =>
-  pictures.flatMap((picture) => [picture?.sent, picture?.end]).filter((entry) => entry !== undefined);
 
 const markTaken = ({ invoked, number }: Picture): LaneMark => ({
   node: 'camera',
@@ -32,16 +30,14 @@ const markTaken = ({ invoked, number }: Picture): LaneMark => ({
 });
 
 /** Returns how long a picture that has been sent was in the buffer. */
-export const getBufferedUs = ({ invoked, sent }: Picture): Micros => Number(sent?.at) - invoked.at;
+export const getBufferedUs = ({ invoked, message }: Picture): Micros => Number(message?.sent.at) - invoked.at;
 
 /** Returns how long a picture that has arrived was on the link. */
-export const getTravelUs = ({ sent, end }: Picture): Micros => Number(end?.at) - Number(sent?.at);
+export const getTravelUs = ({ message }: Picture): Micros =>
+  Number(message?.end?.at) - Number(message?.sent.at);
 
-function describeLoss({ number, end }: Picture): string {
-  const reason = end?.type === 'dropped' && end.reason;
-  if (reason === 'receiver down') return `#${number} found the tablet down.`;
-  return `#${number} ${reason === 'cut' ? 'hit the cut link' : 'got lost on the link'}.`;
-}
+const describeFailure = ({ number, message }: Picture) =>
+  `#${number} ${describeLoss(message) ?? 'found the tablet down'}.`;
 
 /**
  * @param shown The picture on the tablet.
@@ -55,7 +51,7 @@ export function explainView(
   atUs: Micros,
 ): () => Explanation {
   const ageUs = atUs - shown.invoked.at;
-  const shownUs = atUs - Number(shown.end?.at);
+  const shownUs = atUs - Number(shown.message?.end?.at);
   const parts = [
     [getBufferedUs(shown), 'in the buffer'],
     [getTravelUs(shown), 'on the link'],
@@ -71,8 +67,8 @@ export function explainView(
     tone: ageUs < TOO_OLD_US ? 'ok' : 'harm',
   };
   return () => ({
-    text: lost ? `${text} ${describeLoss(lost)}` : text + delay,
-    entries: listEntries(shown, lost),
+    text: lost ? `${text} ${describeFailure(lost)}` : text + delay,
+    entries: listEntries([shown.message, lost?.message]),
     marks: [markTaken(shown), look],
   });
 }
@@ -81,8 +77,8 @@ export function explainView(
 export const explainBlank = (isDown: boolean, lost: Picture | null, atUs: Micros): Explanation => ({
   text: isDown
     ? 'Sam’s tablet is down.'
-    : `No picture has arrived since the tablet started.${lost ? ` ${describeLoss(lost)}` : ''}`,
-  entries: isDown ? [] : listEntries(lost),
+    : `No picture has arrived since the tablet started.${lost ? ` ${describeFailure(lost)}` : ''}`,
+  entries: isDown ? [] : listEntries([lost?.message]),
   marks: [{ node: 'tablet', at: atUs, label: 'no picture', tone: 'waiting' }],
 });
 
@@ -93,8 +89,8 @@ export function explainAdmission(picture: Picture, aheadCount: number): () => Ex
       ? `No picture was ahead of #${picture.number}, so it left at once.`
       : `#${picture.number} joined the buffer, with ${formatCount(aheadCount, 'picture')} to be sent before it.`;
   return () => ({
-    text: picture.end?.type === 'dropped' ? `${text} Then ${describeLoss(picture)}` : text,
-    entries: listEntries(picture),
+    text: picture.message?.end?.type === 'dropped' ? `${text} Then ${describeFailure(picture)}` : text,
+    entries: listEntries([picture.message]),
     marks: [markTaken(picture)],
   });
 }
@@ -121,7 +117,7 @@ export function explainDrop(
       dropped === newest
         ? `${busy}, and ${formatCount(bufferSize, 'picture')} filled the buffer. So the camera dropped #${dropped.number}.`
         : `${busy}, so #${dropped.number} had to wait. Then #${newest.number} took its place.`,
-    entries: listEntries(sending),
+    entries: listEntries([sending?.message]),
     marks: [drop],
   });
 }

@@ -1,5 +1,6 @@
 /** Judges the oven's feed once per second: how old Sam's picture is, and whether the buffer keeps the new one. */
 
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { EntryOf, Micros, Params } from '#/engine/sim';
 import { second } from '#/engine/units';
@@ -42,8 +43,9 @@ export function createFeedJudge(
 ): RunningJudge<FeedFacts> {
   /** The pictures in the buffer or on the link, by number. */
   const pictures = new Map<number, Picture>();
-  /** Those on the link, by their count there. */
-  const underWay = new Map<number, Picture>();
+  const ledger = new Ledger(
+    ({ body }) => pictures.get((body as unknown as Update).sequenceNumber) as Picture,
+  );
   /** The pictures that have replaced another. */
   const replacements = new WeakSet<Picture>();
   let invoked: EntryOf<'invoked'>;
@@ -75,7 +77,7 @@ export function createFeedJudge(
     const view = { id: `view at ${op}`, node: 'tablet', startUs: at, endUs: at };
     if (shown && ageUs !== null) {
       const tags = listViewTags(shown, ageUs);
-      const [next = null] = underWay.values();
+      const next = ledger.listUnderWay()[0]?.subject ?? null;
       report({ status: tags[0], listTags: () => tags, explain: explainView(shown, lost, next, at), ...view });
     } else {
       const explanation = explainBlank(isTabletDown, lost, at);
@@ -106,19 +108,15 @@ export function createFeedJudge(
     reportPicture(dropped, 'error', explainDrop(dropped, picture, sending, Number(params.bufferSize)));
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
-    sending = pictures.get((sent.body as unknown as Update).sequenceNumber) as Picture;
-    sending.sent = sent;
-    underWay.set(sent.nth, sending);
+  function onSent(message: LoggedMessage<Picture>): void {
+    sending = message.subject;
+    sending.message = message;
     facts = { ...facts, bufferedCount: facts.bufferedCount - 1 };
   }
 
-  function onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {
-    const picture = underWay.get(end.nth) as Picture;
-    underWay.delete(end.nth);
+  function onMessageEnd({ subject: picture, end }: LoggedMessage<Picture>): void {
     pictures.delete(picture.number);
-    picture.end = end;
-    if (end.type === 'dropped') lost = picture;
+    if (end?.type === 'dropped') lost = picture;
     else show(picture);
   }
 
@@ -130,8 +128,9 @@ export function createFeedJudge(
 
   return {
     onEntry(entry) {
-      if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onMessageEnd(entry);
+      const message = ledger.read(entry);
+      if (message?.end) onMessageEnd(message);
+      else if (message) onSent(message);
       else if (entry.type === 'timer fired') sending = null;
       else if (entry.type === 'completed') onTaken(entry.observation.value as Admission);
       else if (entry.type === 'invoked') {

@@ -1,11 +1,20 @@
 import { cross, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { listFinalOutcomes, playRandomly } from '#/engine/running/random-play.fixture';
-import { type Claim, checkClaims, parseMs, traceMessages } from '#/engine/running/trace-oracle.fixture';
-import type { Entry } from '#/engine/sim';
+import { createSnapshot } from '#/engine/results/snapshot';
+import {
+  checkOutcomes,
+  cut,
+  type PlayedRun,
+  playRuns,
+  playScript,
+  set,
+} from '#/engine/running/conformance.fixture';
+import { createEndlessSimulation } from '#/engine/running/endless-run';
+import { listFinalOutcomes } from '#/engine/running/random-play.fixture';
+import { type Claim, parseMs, traceMessages } from '#/engine/running/trace-oracle.fixture';
+import type { Entry, HistoryEvent, Params } from '#/engine/sim';
 import { second } from '#/engine/units';
 import { measureOven, ovenSpec } from '../../spec';
-import { createReplay, FATES, play, set } from '../replay.fixture';
 import type { FeedFacts } from './feed-judge';
 import { ovenFeed as system } from './oven-feed';
 
@@ -14,28 +23,41 @@ const DESIGNS = [
   { params: { bufferSize: 2, dropsOldest: false } },
   { params: { bufferSize: 1, dropsOldest: true } },
 ];
-type Design = (typeof DESIGNS)[number]['params'];
+const FATES: Readonly<Record<string, string>> = {
+  'got lost': 'lost',
+  'hit the cut link': 'cut',
+  found: 'receiver down',
+};
 
-const runs = [
-  ...range(30).map((seed) => playRandomly(system, DESIGNS, seed)),
-  // Random play seldom has a long overload.
-  play(system, DESIGNS, [set('bandwidth', 25), 30, set('bandwidth', 100), 9, set('size', 50), 30]),
-  play(system, DESIGNS, [
-    set('size', 150),
-    set('bandwidth', 25),
-    15,
-    { type: 'cut', link: 'camera-tablet' },
-    12,
-  ]),
-].flatMap(({ runs: recorded }) =>
-  recorded.map((run, row) => ({ ...run, params: DESIGNS[row]?.params as Design })),
-);
+// Random play seldom has a long overload.
+const runs = playRuns(system, DESIGNS, 30, [
+  [set('bandwidth', 25), 30, set('bandwidth', 100), 9, set('size', 50), 30],
+  [set('size', 150), set('bandwidth', 25), 15, cut('camera-tablet'), 12],
+]);
+
+/** Returns a function that gives the snapshot after an event. It only moves forwards, so a run is replayed once. */
+function createReplay({ params, trace }: PlayedRun) {
+  const history: HistoryEvent[] = [];
+  const simulation = createEndlessSimulation(system, params, { trace: null, history });
+  const commands = new Map(
+    trace.flatMap((entry) => (entry.type === 'command' ? [[entry.event, entry]] : [])),
+  );
+  return (event: number) => {
+    while (simulation.index < event) {
+      const entry = commands.get(simulation.index + 1);
+      if (entry) simulation.apply(entry.command, entry.at);
+      else simulation.next();
+    }
+    const state = { view: simulation.view(), history, metrics: null };
+    return createSnapshot(system.scenario, system.module, ovenSpec, state, false);
+  };
+}
 
 const expectUs = (text: string, us: number) =>
   expect(Math.abs(parseMs(text) - us / 1000)).toBeLessThanOrEqual(us < 999_500 ? 0.5 : 50);
 
 /** Rebuilds the buffer from the commands and the times of sending alone. */
-function readFeed(trace: readonly Entry[], { bufferSize, dropsOldest }: Design) {
+function readFeed(trace: readonly Entry[], { bufferSize, dropsOldest }: Params) {
   const messages = traceMessages(trace).map((message) => ({
     ...message,
     number: (message.sent.body as { sequenceNumber: number }).sequenceNumber,
@@ -98,7 +120,7 @@ function readFeed(trace: readonly Entry[], { bufferSize, dropsOldest }: Design) 
         (time, place) => expectUs(time, Number(spans[place])),
       ],
       [
-        /#(\d+) (got lost|hit the cut link|found)(?: on the link| the tablet down)?/,
+        /#(\d+) (got lost|hit the cut link|found)(?: the tablet down)?/,
         (lost, fate) => {
           const message = messages.find((other) => other.number === Number(lost));
           expect([message?.fate, Number(message?.end?.id) < id]).toEqual([FATES[fate], true]);
@@ -137,7 +159,8 @@ function readFeed(trace: readonly Entry[], { bufferSize, dropsOldest }: Design) 
     return { claims, tags };
   }
 
-  function readPicture(number: number) {
+  /** @param latest The newest picture when the outcome was decided. */
+  function readPicture(number: number, latest: number) {
     const { sending, waiting } = getSecond(number);
     const expectOwn = (text: string) => expect(Number(text)).toBe(number);
     const claims: Claim[] = [
@@ -154,7 +177,7 @@ function readFeed(trace: readonly Entry[], { bufferSize, dropsOldest }: Design) 
         },
       ],
       [
-        /Then #(\d+) (got lost|hit the cut link|found)(?: on the link| the tablet down)?/,
+        /Then #(\d+) (got lost|hit the cut link|found)(?: the tablet down)?/,
         (own, fate) => {
           expectOwn(own);
           expect(messages.find((other) => other.number === number)?.fate).toBe(FATES[fate]);
@@ -177,13 +200,15 @@ function readFeed(trace: readonly Entry[], { bufferSize, dropsOldest }: Design) 
         (own, next) => expect([Number(own), Number(next)]).toEqual([number, drops.get(number)]),
       ],
     ];
-    return { claims, tags: { right: !drops.has(number), error: drops.has(number) } };
+    const isDropped = (drops.get(number) ?? Infinity) <= latest;
+    return { claims, tags: { right: !isDropped, error: isDropped } };
   }
 
   return {
     readView,
     readPicture,
     getSecond,
+    isEverDropped: (n: number) => drops.has(n),
     isEverSent: (n: number) => messages.some(({ number }) => number === n),
   };
 }
@@ -191,7 +216,7 @@ function readFeed(trace: readonly Entry[], { bufferSize, dropsOldest }: Design) 
 describe('the judge of the oven’s feed', () => {
   it('finds a picture too old exactly when the spec’s screen is 10 s behind', () => {
     for (const run of runs) {
-      const getSnapshot = createReplay(system, ovenSpec, run.params, run.trace);
+      const getSnapshot = createReplay(run);
       for (const { node, status, moment } of listFinalOutcomes(run)) {
         if (node !== 'tablet') continue;
         const age = measureOven(getSnapshot(moment.view.index)).screen?.age ?? null;
@@ -202,33 +227,35 @@ describe('the judge of the oven’s feed', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    const seen = new Set<string>();
-    const known = new Set<string>();
-    for (const run of runs) {
-      const feed = readFeed(run.trace, run.params);
-      for (const outcome of listFinalOutcomes(run)) {
-        const number = outcome.startUs / second + 1;
-        const isView = outcome.node === 'tablet';
-        const { claims, tags } = isView ? feed.readView(number) : feed.readPicture(number);
-        expect(outcome.listTags()).toEqual(Object.entries(tags).flatMap(([tag, is]) => (is ? tag : [])));
-        checkClaims(outcome.explain().text, claims, seen);
-        if (outcome.status === 'error') expect(feed.isEverSent(number)).toBe(false);
-        if (isView)
-          expect(system.gauges.dropped?.read(outcome.moment.facts as FeedFacts, 0).value).toBe(
-            feed.getSecond(number).droppedCount,
-          );
-        for (const tag of outcome.listTags()) seen.add(tag);
-        for (const name of [...Object.keys(tags), ...claims.map(([{ source }]) => source)]) known.add(name);
-      }
-    }
-    expect([...known].filter((name) => !seen.has(name))).toEqual([]);
+    checkOutcomes(
+      runs,
+      ['unknown', 'right', 'wrong', 'error', 'queued', 'small', 'slow-to-send', 'skipped'],
+      (run) => {
+        const feed = readFeed(run.trace, run.params);
+        for (const { node, startUs, status } of listFinalOutcomes(run))
+          if (node === 'camera') expect(status === 'error').toBe(feed.isEverDropped(startUs / second + 1));
+        return (outcome) => {
+          const number = outcome.startUs / second + 1;
+          const isView = outcome.node === 'tablet';
+          const { claims, tags } = isView
+            ? feed.readView(number)
+            : feed.readPicture(number, outcome.endUs / second + 1);
+          if (outcome.status === 'error') expect(feed.isEverSent(number)).toBe(false);
+          if (isView)
+            expect(system.gauges.dropped?.read(outcome.moment.facts as FeedFacts, 0).value).toBe(
+              feed.getSecond(number).droppedCount,
+            );
+          return { claims, tags: Object.entries(tags).flatMap(([tag, is]) => (is ? tag : [])) };
+        };
+      },
+    );
   });
 });
 
 it('says that the link is overloaded exactly where a buffer overflows', () => {
   for (const [size, bandwidth] of cross(range(50, 301, 25), range(25, 201, 25))) {
     const steps = [set('size', size), set('bandwidth', bandwidth), 14];
-    const { session, runs: recorded } = play(system, DESIGNS.slice(2), steps);
+    const { session, runs: recorded } = playScript(system, DESIGNS.slice(2), steps);
     expect(system.sliders.size?.describeLimit?.(session.settings.values).isCrossed).toBe(
       recorded.flatMap(listFinalOutcomes).some(({ status }) => status === 'error'),
     );
@@ -236,7 +263,7 @@ it('says that the link is overloaded exactly where a buffer overflows', () => {
 });
 
 it('says of a picture that left at once that it then hit the cut link', () => {
-  const { runs: recorded } = play(system, DESIGNS, [{ type: 'cut', link: 'camera-tablet' }, 4]);
+  const { runs: recorded } = playScript(system, DESIGNS, [cut('camera-tablet'), 4]);
   expect(recorded.flatMap(listFinalOutcomes).map((outcome) => outcome.explain().text)).toContain(
     'No picture was ahead of #2, so it left at once. Then #2 hit the cut link.',
   );
