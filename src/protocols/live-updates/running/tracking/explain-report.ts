@@ -1,5 +1,6 @@
 /** Says how a report reached Nora or why it hasn't, and what the shop has paid to send it. */
 
+import { describeLoss, type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { EntryOf, Micros } from '#/engine/sim';
 import { formatDuration, formatTimes } from '#/engine/text';
@@ -10,42 +11,33 @@ export const PAGE_BYTES = 20_000;
 /** The lanes draw this many of a report's pages. */
 const MAX_DRAWN_PAGES = 4;
 
-export interface Flight {
-  readonly sent: EntryOf<'sent'>;
-  end?: EntryOf<'delivered' | 'dropped'>;
-  /** For a reply: the poll that it answers. */
-  readonly poll?: Flight | undefined;
-}
-
 export interface Report {
   readonly invoked: EntryOf<'invoked'>;
   readonly number: number;
-  toTracker?: Flight;
-  /** The answers and pushes that contain it. */
-  readonly pages: Flight[];
+  toTracker?: LoggedMessage;
+  /** The answers and pushes that contain it. An answer’s trigger is its poll. */
+  readonly pages: LoggedMessage[];
   /** The first poll that failed while the tracker had this report, and Nora hadn't. */
-  failedPoll?: Flight;
+  failedPoll?: LoggedMessage;
   /** The first page to bring Nora this report or a newer one. */
-  arrival?: { readonly page: Flight; readonly number: number; readonly atUs: Micros };
+  arrival?: { readonly page: LoggedMessage; readonly number: number; readonly atUs: Micros };
   /** A page with this report that came after a newer one. */
-  ignored?: { readonly page: Flight; readonly shownNumber: number; readonly atUs: Micros };
+  ignored?: { readonly page: LoggedMessage; readonly shownNumber: number; readonly atUs: Micros };
   isOverdue: boolean;
   /** True if one of its pages ended a run of several pages, and left no 304 on the bill. */
   endsRunOfPages: boolean;
 }
 
-function describeDrop(subject: string, flight: Flight | undefined): string | undefined {
-  const end = flight?.end;
-  if (end?.type !== 'dropped') return undefined;
-  if (end.reason === 'receiver down') return `${subject} found the tracker down.`;
-  return `${subject} ${end.reason === 'cut' ? 'hit the cut link' : 'got lost'}.`;
+function describeDrop(subject: string, message: LoggedMessage | undefined): string | undefined {
+  if (message?.end?.type !== 'dropped') return undefined;
+  return `${subject} ${describeLoss(message) ?? 'found the tracker down'}.`;
 }
 
 function describeArrival({ number, invoked, arrival }: Report): string {
   if (!arrival) return `After ${formatDuration(MAX_DELAY_US)}, Nora hasn’t got #${number}.`;
   const wait = formatDuration(arrival.atUs - invoked.at);
   if (arrival.number > number) return `Nora missed #${number}, and got #${arrival.number} after ${wait}.`;
-  return `#${number} reached Nora after ${wait}, ${arrival.page.poll ? 'in the answer to a poll' : 'by push'}.`;
+  return `#${number} reached Nora after ${wait}, ${arrival.page.trigger ? 'in the answer to a poll' : 'by push'}.`;
 }
 
 /** Names what happened to the report's first chance of reaching Nora, unless that simply worked. */
@@ -55,12 +47,12 @@ function describeCause({ toTracker, pages: [first], failedPoll, arrival, ignored
   const failure =
     describeDrop('The report', toTracker) ??
     describeDrop('Its first page', first) ??
-    (first && !first.poll ? undefined : describeDrop('A poll', failedPoll));
+    (first && !first.trigger ? undefined : describeDrop('A poll', failedPoll));
   if (failure) return failure;
   if (!first) return arrival ? 'No poll fetched it.' : 'No poll has fetched it yet.';
   if (!first.end) return 'Its first page is still on its way.';
   const waitUs = first.sent.at - Number(toTracker?.end?.at);
-  return isOverdue && first.poll ? `It waited ${formatDuration(waitUs)} for a poll.` : undefined;
+  return isOverdue && first.trigger ? `It waited ${formatDuration(waitUs)} for a poll.` : undefined;
 }
 
 /** Returns the explanation of the report as it is now. Messages that are still under way get their ends later. */
@@ -69,8 +61,8 @@ export function explainReport(report: Report): () => Explanation {
   const cost = formatDollars(toDollars(pages.length * PAGE_BYTES));
   const bill = pages.length > 0 && `The shop paid ${cost} to send it ${formatTimes(pages.length)}.`;
   const text = [describeArrival(report), describeCause(report), bill].filter(Boolean).join(' ');
-  const flights = [toTracker, failedPoll, ...pages.slice(0, MAX_DRAWN_PAGES), arrival?.page, ignored?.page];
-  const omitsRepeats = pages.some((page) => !flights.includes(page));
+  const messages = [toTracker, failedPoll, ...pages.slice(0, MAX_DRAWN_PAGES), arrival?.page, ignored?.page];
+  const omitsRepeats = pages.some((page) => !messages.includes(page));
   const marks: Explanation['marks'][number][] = [];
   if (arrival)
     marks.push({
@@ -85,8 +77,6 @@ export function explainReport(report: Report): () => Explanation {
     text,
     marks,
     omitsRepeats,
-    entries: flights
-      .flatMap((flight) => [flight?.poll?.sent, flight?.poll?.end, flight?.sent, flight?.end])
-      .filter((entry) => entry !== undefined),
+    entries: listEntries(messages.flatMap((message) => [message?.trigger, message])),
   });
 }

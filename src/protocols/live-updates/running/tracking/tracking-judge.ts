@@ -1,13 +1,13 @@
 /** Judges each of the courier's reports: when Nora saw it, and how often the tracker sent it. */
 
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { EntryOf, Micros } from '#/engine/sim';
 import { second } from '#/engine/units';
 import { NOT_MODIFIED_BYTES } from '../../roles';
 import { MAX_DELAY_US } from '../../spec';
 import type { Update } from '../../types';
-import { explainReport, type Flight, PAGE_BYTES, type Report } from './explain-report';
+import { explainReport, PAGE_BYTES, type Report } from './explain-report';
 
 /** The bill and the longest wait are of this much time, in which the courier’s intervals fit evenly. */
 export const BILLED_US = 12 * second;
@@ -41,9 +41,8 @@ const getNumber = ({ body }: EntryOf<'sent'>) => (body as unknown as Update | nu
 export function createTrackingJudge(
   report: (outcome: Outcome<TrackingTag>) => void,
 ): RunningJudge<TrackingFacts> {
-  const underWay = new Map<string, Flight>();
+  const ledger = new Ledger(getNumber, ['answer']);
   let reports: Report[] = [];
-  let latestPoll: Flight | undefined;
   let pageCount = 0;
   let sentNumber = 0;
   let facts: TrackingFacts = { numbers: { courier: 0, tracker: 0, phone: 0 }, charges: [], waits: [] };
@@ -79,27 +78,26 @@ export function createTrackingJudge(
     });
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
-    const flight = { sent, poll: sent.kind === 'answer' ? latestPoll : undefined };
-    const item = findReport(getNumber(sent));
-    underWay.set(getMessageKey(sent), flight);
-    if (item && sent.kind === 'report') item.toTracker = flight;
+  function onSent(message: LoggedMessage<number>): void {
+    const { sent, subject: number } = message;
+    const item = findReport(number);
+    if (item && sent.kind === 'report') item.toTracker = message;
     if (sent.from !== 'tracker') return;
-    const isNews = getNumber(sent) > sentNumber;
+    const isNews = number > sentNumber;
     const charge = { atUs: sent.at, bytes: sent.body === null ? NOT_MODIFIED_BYTES : PAGE_BYTES, isNews };
     facts = {
       ...facts,
       charges: [...facts.charges.filter(({ atUs }) => atUs > sent.at - BILLED_US), charge],
     };
-    sentNumber = Math.max(sentNumber, getNumber(sent));
+    sentNumber = Math.max(sentNumber, number);
     pageCount = sent.body === null ? 0 : pageCount + 1;
-    item?.pages.push(flight);
+    item?.pages.push(message);
     if (item && pageCount >= Math.max(RUN_OF_PAGES, facts.charges.length)) item.endsRunOfPages = true;
     publish(item);
   }
 
-  function onPage(page: Flight, atUs: Micros): void {
-    const number = getNumber(page.sent);
+  function onPage(page: LoggedMessage<number>, atUs: Micros): void {
+    const number = page.subject;
     const item = findReport(number);
     const shownNumber = facts.numbers.phone;
     if (item && number < shownNumber) item.ignored = { page, shownNumber, atUs };
@@ -111,19 +109,15 @@ export function createTrackingJudge(
     setNumber('phone', Math.max(number, shownNumber));
   }
 
-  function onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {
-    const flight = underWay.get(getMessageKey(end)) as Flight;
-    underWay.delete(getMessageKey(end));
-    flight.end = end;
+  function onMessageEnd(message: LoggedMessage<number>, end: EntryOf<'delivered' | 'dropped'>): void {
     const stored = findReport(facts.numbers.tracker);
     if (end.kind === 'question') {
-      latestPoll = flight;
-      if (end.type === 'dropped' && stored?.pages.length === 0) stored.failedPoll ??= flight;
+      if (end.type === 'dropped' && stored?.pages.length === 0) stored.failedPoll ??= message;
       return;
     }
-    if (end.type === 'delivered' && end.to === 'phone') onPage(flight, end.at);
-    else if (end.type === 'delivered') setNumber('tracker', getNumber(flight.sent));
-    publish(findReport(getNumber(flight.sent)));
+    if (end.type === 'delivered' && end.to === 'phone') onPage(message, end.at);
+    else if (end.type === 'delivered') setNumber('tracker', message.subject);
+    publish(findReport(message.subject));
   }
 
   function onReported(invoked: EntryOf<'invoked'>): void {
@@ -148,8 +142,9 @@ export function createTrackingJudge(
 
   return {
     onEntry(entry) {
-      if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onMessageEnd(entry);
+      const message = ledger.read(entry);
+      if (message?.end) onMessageEnd(message, message.end);
+      else if (message) onSent(message);
       else if (entry.type === 'invoked') onReported(entry);
       else if (entry.type === 'timer fired' && entry.node === 'courier') onDeadline(entry.name);
     },

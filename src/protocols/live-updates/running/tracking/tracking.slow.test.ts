@@ -1,11 +1,19 @@
 import { cross, max, range, sum } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { listFinalOutcomes, playRandomly } from '#/engine/running/random-play.fixture';
-import { type Claim, checkClaims, parseMs, traceMessages } from '#/engine/running/trace-oracle.fixture';
+import {
+  checkOutcomes,
+  cut,
+  playRuns,
+  playScript,
+  REPAIR,
+  replayRun,
+  set,
+} from '#/engine/running/conformance.fixture';
+import { listFinalOutcomes } from '#/engine/running/random-play.fixture';
+import { type Claim, parseMs, traceMessages } from '#/engine/running/trace-oracle.fixture';
 import type { Entry } from '#/engine/sim';
 import { second } from '#/engine/units';
 import { billSpec, isOverdue, measureBill } from '../../spec';
-import { createReplay, FATES, play, set } from '../replay.fixture';
 import { tracking as system } from './tracking';
 import type { TrackingFacts } from './tracking-judge';
 
@@ -14,22 +22,17 @@ const DESIGNS = [
   { params: { hasConditionalPolls: true } },
   { params: { hasConditionalPolls: true, delivery: 'both' } },
 ];
+const FATES: Readonly<Record<string, string>> = {
+  'got lost': 'lost',
+  'hit the cut link': 'cut',
+  found: 'receiver down',
+};
 
-const runs = [
-  ...range(20).map((seed) => playRandomly(system, DESIGNS, seed)),
-  // Random play seldom keeps rare polls or a cut for long.
-  play(system, DESIGNS, [
-    set('reports', 2),
-    3,
-    { type: 'cut', link: 'tracker-phone' },
-    24,
-    { type: 'repair' },
-    6,
-  ]),
-  play(system, DESIGNS, [set('poll', 5), 18, set('reports', 2), 9]),
-].flatMap(({ runs: recorded }) =>
-  recorded.map((run, row) => ({ ...run, params: DESIGNS[row]?.params ?? {} })),
-);
+// Random play seldom keeps rare polls or a cut for long.
+const runs = playRuns(system, DESIGNS, 20, [
+  [set('reports', 2), 3, cut('tracker-phone'), 24, REPAIR, 6],
+  [set('poll', 5), 18, set('reports', 2), 9],
+]);
 
 const expectUs = (text: string, us: number) =>
   expect(Math.abs(parseMs(text) - us / 1000)).toBeLessThanOrEqual(us < 999_500 ? 0.5 : 50);
@@ -136,7 +139,7 @@ function readTracking(trace: readonly Entry[], id: string, nowUs: number) {
 describe('the judge of the courier’s reports', () => {
   it('finds exactly the late reports and the charges that the spec finds in the whole history', () => {
     for (const run of runs) {
-      const snapshot = createReplay(system, billSpec, run.params, run.trace)(Number(run.trace.at(-1)?.event));
+      const snapshot = replayRun(system, billSpec, run);
       const { reports } = measureBill(snapshot);
       const outcomes = listFinalOutcomes(run);
       const listIds = (status: string) =>
@@ -156,28 +159,21 @@ describe('the judge of the courier’s reports', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    const seen = new Set<string>();
-    const known = new Set<string>();
-    for (const run of runs)
-      for (const [outcome, text] of run.outcomes) {
-        const { view, facts } = outcome.moment;
-        const trace = run.trace.filter(({ event }) => event <= view.index);
-        const { claims, tags, bill, waitUs } = readTracking(trace, outcome.id, view.at);
-        expect(outcome.listTags()).toEqual(Object.entries(tags).flatMap(([tag, is]) => (is ? tag : [])));
-        checkClaims(text, claims, seen);
-        const read = (id: string) => Number(system.gauges[id]?.read(facts as TrackingFacts, view.at).value);
-        expect(Math.abs(read('bill') - bill)).toBeLessThan(0.0051);
-        expect(Math.abs(read('wait') - waitUs / second)).toBeLessThan(0.051);
-        for (const tag of outcome.listTags()) seen.add(tag);
-        for (const name of [...Object.keys(tags), ...claims.map(([{ source }]) => source)]) known.add(name);
-      }
-    expect([...known].filter((name) => !seen.has(name))).toEqual([]);
+    checkOutcomes(runs, ['right', 'unknown', 'repeated', 'only-pages', 'ignored'], (run) => (outcome) => {
+      const { view, facts } = outcome.moment;
+      const trace = run.trace.filter(({ event }) => event <= view.index);
+      const { claims, tags, bill, waitUs } = readTracking(trace, outcome.id, view.at);
+      const read = (id: string) => Number(system.gauges[id]?.read(facts as TrackingFacts, view.at).value);
+      expect(Math.abs(read('bill') - bill)).toBeLessThan(0.0051);
+      expect(Math.abs(read('wait') - waitUs / second)).toBeLessThan(0.051);
+      return { claims, tags: Object.entries(tags).flatMap(([tag, is]) => (is ? tag : [])) };
+    });
   });
 });
 
 it('states a limit that no polled report exceeds', () => {
   for (const [poll, delay] of cross(range(1, 8, 2), range(400, 2001, 800))) {
-    const { session, runs: recorded } = play(system, DESIGNS.slice(0, 1), [
+    const { session, runs: recorded } = playScript(system, DESIGNS.slice(0, 1), [
       set('poll', poll),
       set('delay', delay),
       20,
@@ -194,7 +190,7 @@ it('states a limit that no polled report exceeds', () => {
 });
 
 it('bills “Poll + 304” as much as “Poll” once it has sent only pages', () => {
-  const { runs: recorded } = play(system, DESIGNS, [9, set('reports', 2), set('poll', 3), 12]);
+  const { runs: recorded } = playScript(system, DESIGNS, [9, set('reports', 2), set('poll', 3), 12]);
   const [plain = [], conditional = []] = recorded.map(listFinalOutcomes);
   const first = conditional.find((outcome) => outcome.listTags().includes('only-pages'));
   const bills = [first, plain.find(({ id }) => id === first?.id)].map((outcome) => {
