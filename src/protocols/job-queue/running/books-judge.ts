@@ -1,7 +1,7 @@
 /** Follows each order to its books. It is wrong once it has two. */
 
 import { max } from 'd3-array';
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
 import { second } from '#/engine/units';
@@ -43,7 +43,7 @@ const RECENT_WAITS = 3;
 
 export function createBooksJudge(report: (outcome: Outcome<BookTag>) => void): RunningJudge<BookFacts> {
   const jobs = new Map<number, TrackedJob>();
-  const flights = new Map<string, { readonly job: TrackedJob; readonly run: Run; readonly sent: Entry }>();
+  const ledger = new Ledger(({ body }) => (body ? jobs.get((body as Delivery).number) : undefined));
   /** The run that each worker has, until it deletes the job or polls again. */
   const activeRuns = new Map<string, Run>();
   let printed: readonly TrackedJob[] = [];
@@ -89,23 +89,22 @@ export function createBooksJudge(report: (outcome: Outcome<BookTag>) => void): R
     else judge(job, job.prints.length > 1 ? 'ignored' : 'printed', at);
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
-    if (sent.kind === 'poll' || sent.kind === 'delete') activeRuns.delete(sent.from);
-    if (sent.kind === 'poll') return;
-    const { number, delivery } = sent.body as Delivery;
-    const job = jobs.get(number);
-    if (job && sent.kind === 'job') addRun(job, { delivery, sent, entries: [] });
-    const run = job?.runs.find((other) => other.delivery === delivery);
-    if (!job || !run) return;
-    flights.set(getMessageKey(sent), { job, run, sent });
-    if (sent.kind === 'printed') onPrinted(job, run, sent.at);
+  function onMessage(message: LoggedMessage<TrackedJob | undefined>): void {
+    const { sent, end, subject: job } = message;
+    if (!end && (sent.kind === 'poll' || sent.kind === 'delete')) activeRuns.delete(sent.from);
+    if (!job) return;
+    const { delivery } = sent.body as Delivery;
+    if (!end && sent.kind === 'job') addRun(job, { delivery, sent, messages: [] });
+    const run = job.runs.find((other) => other.delivery === delivery);
+    if (!run) return;
+    if (end) {
+      // Without its job, or each job would keep all earlier ones through their rivals.
+      run.messages.push({ ...message, subject: null });
+      onEnded(job, run, end);
+    } else if (sent.kind === 'printed') onPrinted(job, run, sent.at);
   }
 
-  function onEnded(end: EntryOf<'delivered' | 'dropped'>): void {
-    const { job, run, sent } = flights.get(getMessageKey(end)) ?? {};
-    if (!job || !run || !sent) return;
-    flights.delete(getMessageKey(end));
-    run.entries.push(sent, end);
+  function onEnded(job: TrackedJob, run: Run, end: EntryOf<'delivered' | 'dropped'>): void {
     if (end.type === 'dropped') {
       if (end.kind === 'heartbeat') run.lostHeartbeat = end;
       else run.failure ??= end;
@@ -137,9 +136,9 @@ export function createBooksJudge(report: (outcome: Outcome<BookTag>) => void): R
 
   return {
     onEntry(entry: Entry) {
-      if (entry.type === 'invoked') onInvoked(entry);
-      else if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
+      const message = ledger.read(entry);
+      if (message) onMessage(message);
+      else if (entry.type === 'invoked') onInvoked(entry);
       else if (entry.type === 'persisted' && entry.key === 'books') onBook(entry);
       else if (entry.node === 'queue' && (entry.type === 'timer set' || entry.type === 'timer fired'))
         onQueueTimer(entry);

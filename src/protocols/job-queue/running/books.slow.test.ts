@@ -2,15 +2,19 @@ import { group, max, range, sum } from 'd3-array';
 import { expect, it } from 'vitest';
 import { getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import { createSnapshot } from '#/engine/results/snapshot';
-import type { EndlessRun } from '#/engine/running/endless-run';
-import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
-import { type Change, type Design, KEPT_GAPS } from '#/engine/running/session';
 import {
-  type Claim,
-  checkClaims,
-  type TracedMessage,
-  traceMessages,
-} from '#/engine/running/trace-oracle.fixture';
+  checkOutcomes,
+  claim,
+  crash,
+  cut,
+  playRuns,
+  playScript,
+  replayRun,
+  set,
+} from '#/engine/running/conformance.fixture';
+import { listFinalOutcomes } from '#/engine/running/random-play.fixture';
+import { type Design, KEPT_GAPS } from '#/engine/running/session';
+import { type TracedMessage, traceMessages } from '#/engine/running/trace-oracle.fixture';
 import type { Entry, EntryOf, Json } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { bookSpec } from '../spec';
@@ -25,23 +29,13 @@ const DESIGNS: readonly Design[] = [
 ];
 const FATES: Readonly<Record<string, string>> = { lost: 'got lost', cut: 'hit the cut link' };
 
-function play(...changes: Change[]) {
-  const recording = recordSession(books, DESIGNS);
-  for (const change of changes) recording.session.apply(change);
-  recording.waitGaps(14);
-  return recording;
-}
-
-const runs = [
-  ...range(10).map((seed) => playRandomly(books, DESIGNS, seed)),
-  play({ type: 'set', slider: 'work', value: 2500 }),
-  play({ type: 'set', slider: 'loss', value: 50 }),
-  play({ type: 'set', slider: 'timeout', value: 10_000 }, { type: 'cut', link: 'A-printer' }),
-  play({ type: 'cut', link: 'A-printer' }),
-  play({ type: 'crash', node: 'A' }, { type: 'crash', node: 'B' }),
-].flatMap(({ session, runs: recorded }) =>
-  recorded.map((run, row) => ({ ...run, row, moment: (session.runs[row] as EndlessRun).getMoment() })),
-);
+const runs = playRuns(books, DESIGNS, 10, [
+  [set('work', 2500), 14],
+  [set('loss', 50), 14],
+  [set('timeout', 10_000), cut('A-printer'), 14],
+  [cut('A-printer'), 14],
+  [crash('A'), crash('B'), 14],
+]).map((run) => ({ ...run, view: replayRun(books, bookSpec, run).view }));
 
 const read = (value: Json) => (value ?? {}) as Delivery;
 const toNumber = (id: string) => Number(id.split('/')[1]);
@@ -52,7 +46,7 @@ it('finds exactly the orders whose own history breaks the spec, which is of one 
   for (const run of runs) {
     const doubled = [...group(listBooks(run.trace), ({ value }) => read(value).number)].filter(
       ([, history]) => {
-        const state = { view: run.moment.view, history, metrics: null };
+        const state = { view: run.view, history, metrics: null };
         const facts = bookSpec.measure(createSnapshot(books.scenario, books.module, bookSpec, state, false));
         return bookSpec.safety?.['no book is printed twice']?.findViolation(facts, true);
       },
@@ -66,7 +60,7 @@ it('finds exactly the orders whose own history breaks the spec, which is of one 
 it('says that an order has no book exactly where the spec finds Ann waiting, and the spec finds no job lost', () => {
   const verdicts = new Set<boolean>();
   for (const run of runs) {
-    const { view } = run.moment;
+    const { view } = run;
     const queued = getNodeState<QueueState>(getRoleNodes(view, 'queue')[0])?.jobs ?? [];
     for (const { id, status, startUs } of listFinalOutcomes(run).filter(
       (outcome) => outcome.status !== 'error',
@@ -182,35 +176,33 @@ function readOrder(trace: readonly Entry[], number: number, nowUs: number) {
         max([...bookTimes].slice(-3), ([other, [book]]) => Number(book?.at) - getOrderedAt(other)) ?? 0,
       waitingSinceUs: unprinted ? getOrderedAt(unprinted) : null,
     },
-    claims: Object.entries(facts).map(
-      ([source, holds]): Claim => [new RegExp(source), (...groups) => expect(holds(...groups)).toBeTruthy()],
-    ),
+    claims: Object.entries(facts).map(([source, holds]) => claim(source, holds)),
   };
 }
 
 it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-  const seen = new Set<string>();
-  const known = new Set<string>();
   const phrases = { 'crowded-out': 'reran', held: 'heartbeats keep', ignored: 'knew the key' };
-  for (const { trace, outcomes } of runs)
-    for (const [outcome, text] of outcomes) {
-      const number = toNumber(outcome.id);
-      const { view, facts } = outcome.moment;
-      const { status, numbers, claims } = readOrder(trace.slice(0, view.entries), number, view.at);
-      checkClaims(text.replaceAll(new RegExp(`#${number}\\b`, 'g'), '#N'), claims, seen);
-      // Each tag says what one checked sentence says.
-      const tags = Object.entries(phrases).flatMap(([tag, phrase]) => (text.includes(phrase) ? tag : []));
-      expect([outcome.status, ...outcome.listTags()]).toEqual([status, status, ...tags]);
-      expect(facts as BookFacts).toMatchObject(numbers);
-      for (const [{ source }] of claims) known.add(source);
-    }
-  expect([...known].filter((source) => !seen.has(source))).toEqual([]);
+  checkOutcomes(runs, Object.keys(phrases), ({ trace }) => (outcome) => {
+    const number = toNumber(outcome.id);
+    const { view, facts } = outcome.moment;
+    const { status, numbers, claims } = readOrder(trace.slice(0, view.entries), number, view.at);
+    // Each tag says what one checked sentence says.
+    const tags = Object.entries(phrases).flatMap(([tag, phrase]) =>
+      outcome.explain().text.includes(phrase) ? tag : [],
+    );
+    expect(facts as BookFacts).toMatchObject(numbers);
+    return {
+      tags: [String(status), ...tags],
+      claims,
+      normalize: (text) => text.replaceAll(new RegExp(`#${number}\\b`, 'g'), '#N'),
+    };
+  });
 });
 
 it('says that the work crosses its limit exactly where a timeout runs out', () => {
   const { min = 0, max: last = 0, step, describeLimit } = books.sliders.work ?? {};
   for (const value of range(min, last + 1, step)) {
-    const { session, runs: recorded } = play({ type: 'set', slider: 'work', value });
+    const { session, runs: recorded } = playScript(books, DESIGNS, [set('work', value), 14]);
     const haveExpired = recorded.map(({ trace }) =>
       trace.some(({ type, node }) => type === 'timer fired' && node === 'queue'),
     );

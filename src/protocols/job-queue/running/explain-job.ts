@@ -1,7 +1,8 @@
 /** Says what became of a job, from its deliveries' own messages and crashes. */
 
+import { describeLoss, type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
-import type { Entry, EntryOf, Micros } from '#/engine/sim';
+import type { EntryOf, Micros } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { MAX_JOBS } from './roles';
 
@@ -9,8 +10,8 @@ import { MAX_JOBS } from './roles';
 export interface Run {
   readonly delivery: number;
   readonly sent: EntryOf<'sent'>;
-  /** The sending and the end of each of its messages that has ended. */
-  readonly entries: Entry[];
+  /** Its messages that have ended. */
+  readonly messages: LoggedMessage[];
   /** Its first dropped message other than a heartbeat, or its worker's crash. */
   failure?: EntryOf<'dropped' | 'crashed'>;
   /** A heartbeat that was dropped since the timeout last started. */
@@ -48,9 +49,9 @@ export function isHeld({ sent, failure, timer }: Run): boolean {
   return timer.at - failure.at >= MIN_HELD_US && timer.at - sent.at > timer.delayUs;
 }
 
-function describeFailure({ sent }: Run, failure: EntryOf<'dropped' | 'crashed'>): string {
-  if (failure.type === 'crashed' || failure.reason === 'receiver down') return `Worker ${sent.to} crashed`;
-  const fate = failure.reason === 'cut' ? 'hit the cut link' : 'got lost';
+function describeFailure({ sent, messages }: Run, failure: EntryOf<'dropped' | 'crashed'>): string {
+  const fate = describeLoss(messages.find(({ end }) => end === failure));
+  if (failure.type === 'crashed' || !fate) return `Worker ${sent.to} crashed`;
   if (failure.to === sent.to) return `The “${failure.kind === 'job' ? 'job' : 'ok'}” for ${sent.to} ${fate}`;
   return `${sent.to}’s ${failure.kind === 'heartbeat' ? 'heartbeat' : `“${failure.kind}”`} ${fate}`;
 }
@@ -110,10 +111,10 @@ export function explainJob(job: TrackedJob, state: JobState, nowUs: Micros): Exp
   return {
     text: describeJob(job, state, runs, nowUs).trim(),
     marks,
-    entries: [
-      ...(rival && !expiry ? rival.run.entries.slice(0, 2) : []),
-      ...runs.flatMap(({ entries }) => entries),
-    ],
+    entries: listEntries([
+      rival && !expiry ? rival.run.messages[0] : undefined,
+      ...runs.flatMap(({ messages }) => messages),
+    ]),
     omitsRepeats: (job.runs.at(-1)?.delivery ?? 0) > runs.length,
   };
 }
