@@ -1,7 +1,6 @@
 /** Follows each refund to its payments. It is wrong once it has two, or once no consumer can still pay it. */
 
-import { asMessage } from '#/engine/contracts/selectors';
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
 import { second } from '#/engine/units';
@@ -9,7 +8,6 @@ import type { Assignment, GroupMessages, GroupParams, Refund } from '../types';
 import {
   type Batch,
   explainRefund,
-  type Flight,
   findAbandonedBatch,
   type RefundState,
   type TrackedRefund,
@@ -46,28 +44,29 @@ const SETTLED_COUNT = 4;
 function listTags(refund: TrackedRefund, state: RefundState): RefundTag[] {
   const { droppedWrite, payments } = refund;
   const tags: RefundTag[] = [STATUSES[state]];
-  if (state === 'paid' && (droppedWrite || payments[0]?.batch.crashedAt)) tags.push('recovered');
+  if (state === 'paid' && (droppedWrite || payments[0]?.subject.crashedAt)) tags.push('recovered');
   if (droppedWrite?.end?.type !== 'dropped') return tags;
   if (state === 'skipped') tags.push('skipped-by-drop');
-  const { batch, end } = droppedWrite;
-  if (end.reason === 'cut' && batch === findAbandonedBatch(refund) && batch === payments[1]?.batch)
+  const { subject: batch, end } = droppedWrite;
+  if (end.reason === 'cut' && batch === findAbandonedBatch(refund) && batch === payments[1]?.subject)
     tags.push('healed-zombie');
   return tags;
 }
 
-const listOffsets = ({ sent }: Batch) =>
-  (sent.body as GroupMessages['batch']).refunds.map(({ offset }) => offset);
+const listOffsets = ({ message }: Batch) =>
+  (message.sent.body as GroupMessages['batch']).refunds.map(({ offset }) => offset);
+
+const isWrite = (message: LoggedMessage<Batch | undefined> | undefined): message is Write =>
+  message?.sent.kind === 'write' && message.subject !== undefined;
 
 export function createRefundsJudge(
   { pollTimeoutUs }: GroupParams,
   report: (outcome: Outcome<RefundTag>) => void,
 ): RunningJudge<RefundFacts> {
   const refunds = new Map<number, TrackedRefund>();
-  const flights = new Map<string, Flight | Write>();
   /** The batch that each consumer got last, until it polls again. */
   const batches = new Map<string, Batch>();
-  /** The message whose arrival is being handled. */
-  let delivered: Flight | Write | undefined;
+  const ledger = new Ledger(({ from }) => batches.get(from), ['written']);
   let invoked: EntryOf<'invoked'> | undefined;
   let owner: string | null = null;
   let settled: readonly TrackedRefund[] = [];
@@ -76,7 +75,7 @@ export function createRefundsJudge(
   let skippedCount = 0;
   let extraCount = 0;
 
-  const findRefund = ({ sent }: Flight) => refunds.get((sent.body as GroupMessages['write']).refund.offset);
+  const findRefund = ({ sent }: Write) => refunds.get((sent.body as GroupMessages['write']).refund.offset);
 
   function show(refund: TrackedRefund): void {
     if (!settled.includes(refund)) settled = [...settled.slice(1 - SETTLED_COUNT), refund];
@@ -122,23 +121,16 @@ export function createRefundsJudge(
     }
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
-    const { kind } = asMessage<GroupMessages>(sent);
-    const batch = batches.get(sent.from);
-    let flight: Flight = { sent };
-    if (kind === 'poll') batches.delete(sent.from);
-    else if (kind === 'batch') batches.set(sent.to, flight);
-    else if (kind === 'commit' && batch) batch.commit = flight;
-    else if (kind === 'written' && delivered && 'batch' in delivered) {
-      delivered.reply = flight;
-      onPaid(delivered, sent.at);
-    } else if (kind === 'write' && batch) {
-      const write: Write = { sent, batch };
-      const refund = findRefund(write);
-      if (refund) refund.lastWrite = write;
-      flight = write;
+  function onSent(message: LoggedMessage<Batch | undefined>): void {
+    const { sent, subject: batch, trigger } = message;
+    if (sent.kind === 'poll') batches.delete(sent.from);
+    else if (sent.kind === 'batch') batches.set(sent.to, { message });
+    else if (sent.kind === 'commit' && batch) batch.commit = message;
+    else if (isWrite(trigger)) onPaid(trigger, sent.at);
+    else if (isWrite(message)) {
+      const refund = findRefund(message);
+      if (refund) refund.lastWrite = message;
     }
-    flights.set(getMessageKey(sent), flight);
   }
 
   function onPaid(write: Write, at: Micros): void {
@@ -150,16 +142,11 @@ export function createRefundsJudge(
     judge(refund, refund.paymentCount > 1 ? 'repeated' : 'paid', at);
   }
 
-  function onEnded(end: EntryOf<'delivered' | 'dropped'>): void {
-    const flight = flights.get(getMessageKey(end));
-    if (!flight) return;
-    flights.delete(getMessageKey(end));
-    flight.end = end;
-    delivered = flight;
-    const refund = 'batch' in flight && findRefund(flight);
-    if (!refund || end.type === 'delivered') return;
-    refund.droppedWrite = flight;
-    if (refund.paymentCount === 0) judge(refund, refund.committedIn ? 'skipped' : 'waiting', end.at);
+  function onDropped(write: Write, at: Micros): void {
+    const refund = findRefund(write);
+    if (!refund) return;
+    refund.droppedWrite = write;
+    if (refund.paymentCount === 0) judge(refund, refund.committedIn ? 'skipped' : 'waiting', at);
   }
 
   function onPersisted({ key, value, at }: EntryOf<'persisted'>): void {
@@ -182,9 +169,10 @@ export function createRefundsJudge(
 
   return {
     onEntry(entry: Entry) {
-      if (entry.type === 'invoked') onInvoked(entry);
-      else if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
+      const message = ledger.read(entry);
+      if (message && !message.end) onSent(message);
+      else if (entry.type === 'dropped' && isWrite(message)) onDropped(message, entry.at);
+      else if (entry.type === 'invoked') onInvoked(entry);
       else if (entry.type === 'persisted') onPersisted(entry);
       else if (entry.type === 'completed' && entry.outcome === 'failed' && invoked)
         judge({ invoked, offset: logEnd, payments: [], paymentCount: 0 }, 'rejected', entry.at);

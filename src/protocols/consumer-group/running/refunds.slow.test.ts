@@ -1,15 +1,21 @@
 import { group, range, sum } from 'd3-array';
 import { expect, it } from 'vitest';
 import { createSnapshot } from '#/engine/results/snapshot';
-import type { EndlessRun } from '#/engine/running/endless-run';
-import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running/random-play.fixture';
-import type { Change } from '#/engine/running/session';
 import {
-  type Claim,
-  checkClaims,
-  type TracedMessage,
-  traceMessages,
-} from '#/engine/running/trace-oracle.fixture';
+  checkOutcomes,
+  claim,
+  crash,
+  cut,
+  type PlayedRun,
+  playRuns,
+  playScript,
+  REPAIR,
+  replayRun,
+  restart,
+  set,
+} from '#/engine/running/conformance.fixture';
+import { listFinalOutcomes } from '#/engine/running/random-play.fixture';
+import { type TracedMessage, traceMessages } from '#/engine/running/trace-oracle.fixture';
 import type { Entry } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { refundsSpec, traceRefunds } from '../spec';
@@ -20,24 +26,19 @@ import type { RefundFacts } from './refunds-judge';
 const DESIGNS = ['before', 'after', 'conditional'].map((commit) => ({ params: { commit } }));
 const FATES: Readonly<Record<string, string>> = { lost: 'got lost', cut: 'hit the cut link' };
 
-/** A number waits for that many gaps. */
-function play(...steps: (Change | number)[]) {
-  const recording = recordSession(refunds, DESIGNS);
-  for (const step of steps)
-    if (typeof step === 'number') recording.waitGaps(step);
-    else recording.session.apply(step);
-  return recording;
-}
+const runs = playRuns(refunds, DESIGNS, 16, [
+  ...range(4).map((index) => [4 + index / 4, crash('A'), 14]),
+  [3, cut('A-database'), 9, REPAIR, 6],
+  [set('loss', 40), 30],
+  [set('work', 900), 30],
+]);
 
-const runs = [
-  ...range(16).map((seed) => playRandomly(refunds, DESIGNS, seed)),
-  ...range(4).map((index) => play(4 + index / 4, { type: 'crash', node: 'A' }, 14)),
-  play(3, { type: 'cut', link: 'A-database' }, 9, { type: 'repair' }, 6),
-  play({ type: 'set', slider: 'loss', value: 40 }, 30),
-  play({ type: 'set', slider: 'work', value: 900 }, 30),
-].flatMap(({ session, runs: recorded }) =>
-  recorded.map((run, row) => ({ ...run, row, moment: (session.runs[row] as EndlessRun).getMoment() })),
-);
+/** Returns what the judge knows at the end of a run. */
+function getFinalFacts({ params, trace }: PlayedRun): RefundFacts {
+  const judge = refunds.createJudge(params, () => {});
+  for (const entry of trace) judge.onEntry(entry);
+  return judge.getFacts();
+}
 
 const listWrites = (trace: readonly Entry[], name: string) =>
   trace.filter((entry) => entry.type === 'persisted').filter(({ key }) => key === name);
@@ -45,7 +46,7 @@ const getOffset = ({ value }: { value: unknown }) => (value as Refund).offset;
 
 it('finds exactly the skipped and repeated refunds that the spec finds in the whole history', () => {
   for (const run of runs) {
-    const { view, facts } = run.moment;
+    const { view } = replayRun(refunds, refundsSpec, run);
     const history = run.trace.filter(({ type }) => type === 'persisted');
     const state = { view, history, metrics: null };
     // The spec also calls a refund skipped while a consumer that has committed it is about to pay it.
@@ -64,7 +65,7 @@ it('finds exactly the skipped and repeated refunds that the spec finds in the wh
         repeats.length > 0 || (!isPaid && !isAhead),
       );
     }
-    const { extraCount, skippedCount, lag } = facts as RefundFacts;
+    const { extraCount, skippedCount, lag } = getFinalFacts(run);
     expect(extraCount).toBe(sum(traced, ({ repeats }) => repeats.length));
     expect([...statuses.values()].filter((status) => status === 'wrong')).toHaveLength(
       skippedCount + extraCount,
@@ -147,46 +148,35 @@ function readRefund(trace: readonly Entry[], id: string, nowUs: number) {
     offset,
     count: payments.length,
     tags: Object.entries(tags).flatMap(([tag, isSet]) => (isSet ? tag : [])),
-    claims: Object.entries(facts).map(
-      ([source, holds]): Claim => [new RegExp(source), (...groups) => expect(holds(...groups)).toBeTruthy()],
-    ),
+    claims: Object.entries(facts).map(([source, holds]) => claim(source, holds)),
   };
 }
 
 it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-  const seen = new Set<string>();
-  const known = new Set(['skipped-by-drop', 'recovered', 'healed-zombie']);
-  for (const run of runs) {
-    let skippedCount = 0;
-    for (const [outcome, text] of run.outcomes) {
-      const { view } = outcome.moment;
-      const { offset, count, tags, claims } = readRefund(
-        run.trace.slice(0, view.entries),
-        outcome.id.replace(/ \d+$/, ''),
-        view.at,
-      );
-      checkClaims(text.replaceAll(`#${offset}`, '#N'), claims, seen);
-      const unpaidStatus = text.includes('is past it') ? 'wrong' : 'unsynced';
-      const status = offset < 0 ? 'error' : [unpaidStatus, 'right', 'wrong'][Math.min(count, 2)];
-      expect([outcome.status, ...outcome.listTags()]).toEqual([status, status, ...tags]);
-      if (status === 'wrong' && count === 0) {
-        skippedCount++;
-        expect(listWrites(run.trace, 'payments').map(getOffset)).not.toContain(offset);
-      }
-      for (const tag of tags) seen.add(tag);
-      for (const [{ source }] of claims) known.add(source);
+  const skippedCounts = new Map<PlayedRun, number>();
+  checkOutcomes(runs, ['skipped-by-drop', 'recovered', 'healed-zombie'], (run) => (outcome) => {
+    const { view } = outcome.moment;
+    const { offset, count, tags, claims } = readRefund(
+      run.trace.slice(0, view.entries),
+      outcome.id.replace(/ \d+$/, ''),
+      view.at,
+    );
+    const unpaidStatus = outcome.explain().text.includes('is past it') ? 'wrong' : 'unsynced';
+    const status = offset < 0 ? 'error' : ([unpaidStatus, 'right'][count] ?? 'wrong');
+    if (status === 'wrong' && count === 0) {
+      skippedCounts.set(run, (skippedCounts.get(run) ?? 0) + 1);
+      expect(listWrites(run.trace, 'payments').map(getOffset)).not.toContain(offset);
     }
-    expect(run.moment.facts).toMatchObject({ skippedCount });
-  }
-  expect([...known].filter((source) => !seen.has(source))).toEqual([]);
+    return { tags: [status, ...tags], claims, normalize: (text) => text.replaceAll(`#${offset}`, '#N') };
+  });
+  for (const run of runs) expect(getFinalFacts(run).skippedCount).toBe(skippedCounts.get(run) ?? 0);
 });
 
 it('says that the work crosses its limit exactly where a full batch misses the poll timeout', () => {
   const { min = 0, max = 0, step, describeLimit } = refunds.sliders.work ?? {};
-  const crashes = ['A', 'B'].map((node): Change => ({ type: 'crash', node }));
   for (const value of range(min, max + 1, step)) {
-    const set: Change = { type: 'set', slider: 'work', value };
-    const { session, runs: recorded } = play(...crashes, set, 8, { type: 'restart', node: 'A' }, 8);
+    const script = [crash('A'), crash('B'), set('work', value), 8, restart('A'), 8];
+    const { session, runs: recorded } = playScript(refunds, DESIGNS, script);
     const hasTimedOut = recorded[1]?.trace.some(
       ({ type, node }) => type === 'timer fired' && node === 'broker',
     );
