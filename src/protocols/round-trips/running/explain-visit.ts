@@ -34,7 +34,7 @@ export interface VisitResult {
   readonly isRescued: boolean;
 }
 
-export const toMs = (us: Micros): number => Math.round(us / ms);
+const toMs = (us: Micros): number => Math.round(us / ms);
 export const formatWait = (us: Micros): string => formatLoadTime(toMs(us));
 export const isSlow = ({ waitUs }: VisitResult): boolean => toMs(waitUs) > SLOW_THRESHOLD_MS;
 export const isAnswered = ({ answer }: Trip): boolean => answer?.end?.type === 'delivered';
@@ -58,7 +58,7 @@ function describeVisit(visit: Visit, result: VisitResult, strategy: MenuParams['
   const hedge = `After ${formatWait(HEDGE_US)}, the phone asked again`;
   if (!isLoaded) {
     if (isHedged(visit)) return `${failures.join(' ')} The phone asks only twice.`;
-    if (failures[0]) return `${failures[0]} This phone never asks again, so the menu stayed incomplete.`;
+    if (failures[0]) return `${failures[0]} Our phone never resends it, so the menu stayed incomplete.`;
     const count = trips.filter(isAnswered).length;
     return `Nora gave up after ${formatWait(waitUs)}. Only ${count} of ${dishCount} round trips in a row fitted into that time.`;
   }

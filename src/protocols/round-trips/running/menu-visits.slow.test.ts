@@ -32,7 +32,7 @@ const FATES = { 'got lost': 'lost', 'hit the cut link': 'cut', 'found the server
 
 // Random play seldom has these: a crash during the work, a long menu nearby, and a mild loss.
 const runs = playRuns(system, DESIGNS, 24, [
-  [1.02, crash('server'), restart('server'), 2],
+  [1.06, crash('server'), restart('server'), 2],
   [set('dishes', 30), 2, set('distance', 17_000), 2, set('loss', 25), 20],
 ]);
 
@@ -87,7 +87,7 @@ function readVisit(trace: readonly Entry[], id: string) {
     ],
     [/The phone asks only twice/, () => expect([isRepeated, arrived.length]).toEqual([true, 0])],
     [
-      /This phone never asks again, so the menu stayed incomplete/,
+      /Our phone never resends it, so the menu stayed incomplete/,
       () => expect([isRepeated, isLoaded]).toEqual([false, false]),
     ],
     [
@@ -120,16 +120,14 @@ function readVisit(trace: readonly Entry[], id: string) {
       },
     ],
   ];
-  const isNear = messages.every(({ sent, end }) => Number(end?.at) - sent.at <= 17_000);
   const tags = {
     right: isLoaded && waitMs <= 1000,
     unsynced: isLoaded && waitMs > 1000,
     error: !isLoaded,
-    'long-chain': isLoaded && waitMs > 1000 && isNear,
     'needless-hedge': isRepeated && isFirstAnswered,
     rescued: isRepeated && isLoaded && !isFirstAnswered,
   };
-  return { claims, tags, wait: isLoaded ? waitMs : null, requestCount: requests.length };
+  return { claims, tags, isRepeated, requestCount: requests.length };
 }
 
 describe('the judge of Nora’s visits', () => {
@@ -144,24 +142,20 @@ describe('the judge of Nora’s visits', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    checkOutcomes(
-      runs,
-      ['right', 'unsynced', 'error', 'long-chain', 'needless-hedge', 'rescued'],
-      ({ trace }) => {
-        let lateCount = 0;
-        return ({ id, moment }) => {
-          const { claims, tags, wait, requestCount } = readVisit(trace, id);
-          lateCount += Number(!tags.right);
-          const read = (gauge: string) => system.gauges[gauge]?.read(moment.facts as VisitFacts, 0).value;
-          expect(['wait', 'late', 'requests'].map(read)).toEqual([wait, lateCount, requestCount]);
-          return { claims, tags: Object.entries(tags).flatMap(([tag, is]) => (is ? tag : [])) };
-        };
-      },
-    );
+    checkOutcomes(runs, ['right', 'unsynced', 'error', 'needless-hedge', 'rescued'], ({ trace }) => {
+      let repeatCount = 0;
+      return ({ id, moment }) => {
+        const { claims, tags, isRepeated, requestCount } = readVisit(trace, id);
+        repeatCount += Number(isRepeated);
+        const read = (gauge: string) => system.gauges[gauge]?.read(moment.facts as VisitFacts, 0).value;
+        expect(['repeats', 'requests'].map(read)).toEqual([repeatCount, requestCount]);
+        return { claims, tags: Object.entries(tags).flatMap(([tag, is]) => (is ? tag : [])) };
+      };
+    });
   });
 });
 
-it('names the limit that each distance and length of the menu crosses', () => {
+it('says that Nora gives up exactly at the distances and lengths of the menu at which she does', () => {
   for (const [distance, dishes] of cross(range(0, 17_001, 1700), range(6, 31, 6))) {
     const { session, runs: recorded } = playScript(system, DESIGNS, [
       set('distance', distance),
@@ -169,8 +163,7 @@ it('names the limit that each distance and length of the menu crosses', () => {
       0.99,
     ]);
     const tags = recorded.flatMap(listFinalOutcomes).flatMap((outcome) => outcome.listTags());
-    const { text = '', isCrossed } = system.sliders.distance?.describeLimit?.(session.settings.values) ?? {};
-    expect(isCrossed).toBe(tags.includes('error') || tags.includes('needless-hedge'));
-    expect(text.includes('gives up')).toBe(tags.includes('error'));
+    const { isCrossed } = system.sliders.distance?.describeLimit?.(session.settings.values) ?? {};
+    expect(isCrossed).toBe(tags.includes('error'));
   }
 });

@@ -11,13 +11,15 @@ import { roundTrips } from '..';
 import { type MenuMessages, type MenuParams, server } from '../roles';
 import menuScenario from '../scenarios/latency-is-zero';
 import { US_PER_KM } from '../spec';
-import { formatWait, isSlow, toMs } from './explain-visit';
+import { formatWait } from './explain-visit';
 import { HEDGE_US, PATIENCE_US, returningPhone } from './roles';
-import { createVisitsJudge, START_KM, type VisitFacts, type VisitTag } from './visits-judge';
+import { createVisitsJudge, type VisitFacts, type VisitTag } from './visits-judge';
 import { visitsScene } from './visits-scene';
 
 export { HEDGE_US };
 
+/** Nora starts near Cairo. */
+const START_KM = 3400;
 const LINK = ['phone', 'server'] as const;
 const PARAMS = roundTrips.protocol.params as unknown as MenuParams;
 const NO_READING: Reading = { value: null, text: '–', tone: 'plain' };
@@ -34,20 +36,10 @@ const module: ProtocolModule = {
 
 function describeLimit({ distance = 0, dishes = 0 }: SliderValues) {
   const roundTripUs = 2 * distance * US_PER_KM;
-  const roundTrip = `A round trip takes ${formatMs(roundTripUs / ms)}.`;
-  if (dishes * (roundTripUs + PARAMS.workUs) > PATIENCE_US)
-    return { text: `${roundTrip} Nora gives up after ${formatWait(PATIENCE_US)}.`, isCrossed: true };
   return {
-    text: `${roundTrip} A hedge leaves after ${formatWait(HEDGE_US)}.`,
-    isCrossed: roundTripUs + dishes * PARAMS.workUs >= HEDGE_US,
+    text: `A round trip takes ${formatMs(roundTripUs / ms)}. Nora gives up after ${formatWait(PATIENCE_US)}.`,
+    isCrossed: dishes * (roundTripUs + PARAMS.workUs) > PATIENCE_US,
   };
-}
-
-function readWait({ latest }: VisitFacts): Reading {
-  if (!latest) return NO_READING;
-  if (!latest.isLoaded) return { value: null, text: `> ${formatWait(PATIENCE_US)}`, tone: 'failed' };
-  const tone = isSlow(latest) ? 'waiting' : 'plain';
-  return { value: toMs(latest.waitUs), text: formatWait(latest.waitUs), tone };
 }
 
 export const menuVisits: RunningSystem<VisitFacts, VisitTag> = {
@@ -58,16 +50,16 @@ export const menuVisits: RunningSystem<VisitFacts, VisitTag> = {
   nameMessage: ({ kind, body }) => ((body as MenuMessages['request']).count > 1 ? kind : ''),
   lanes: LINK,
   clientGroups: [{ label: 'Menus', nodes: ['phone'] }],
-  statusNames: { right: 'within 1 s', unsynced: 'slow', error: 'gave up' },
+  statusNames: { right: 'menu within 1 s', unsynced: 'slow menu', error: 'incomplete menu' },
   gapUs: 2500 * ms,
   recentCount: 4,
-  getRequests: () => [{ node: 'phone', op: { f: 'open the menu' } }],
+  // A playground opens at the start of a gap, and its first change must reach the whole of the next menu.
+  getRequests: () => [{ node: 'phone', op: { f: 'open the menu' }, afterUs: 100 * ms }],
   actions: {},
   gauges: {
-    wait: { requestCount: 1, read: readWait },
-    late: {
+    repeats: {
       isTotal: true,
-      read: ({ lateCount: value }) => ({ value, text: String(value), tone: value > 0 ? 'waiting' : 'plain' }),
+      read: ({ repeatCount: value }) => ({ value, text: String(value), tone: 'plain' }),
     },
     requests: {
       requestCount: 1,

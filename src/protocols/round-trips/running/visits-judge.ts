@@ -5,7 +5,6 @@ import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { EntryOf, Params } from '#/engine/sim';
 import type { MenuMessages, MenuParams } from '../roles';
-import { US_PER_KM } from '../spec';
 import {
   explainVisit,
   isAnswered,
@@ -16,14 +15,8 @@ import {
   type VisitResult,
 } from './explain-visit';
 
-/** Nora starts near Cairo. */
-export const START_KM = 3400;
-
-/**
- * `long-chain`: slow, although no message took longer than at the start. `needless-hedge`: the phone asked again, but
- * the first answer came. `rescued`: only the repeat was answered.
- */
-export type VisitTag = Status | 'long-chain' | 'needless-hedge' | 'rescued';
+/** `needless-hedge`: the phone asked again, but the first answer came. `rescued`: only the repeat was answered. */
+export type VisitTag = Status | 'needless-hedge' | 'rescued';
 
 export interface VisitFacts {
   /** Of the menu on the phone. */
@@ -31,20 +24,14 @@ export interface VisitFacts {
   readonly loadedDishes: readonly number[];
   readonly isLoading: boolean;
   readonly latest: VisitResult | null;
-  /** Menus that took over a second, or never loaded. */
-  readonly lateCount: number;
+  /** Requests that a phone sent for the second time. */
+  readonly repeatCount: number;
 }
 
 const isWorkedOn = ({ request, answer, crashUs }: Trip) =>
   request.end?.type === 'delivered' && !answer && crashUs === undefined;
 
-const isNear = (flight: LoggedMessage | undefined) =>
-  flight?.end !== undefined && flight.end.at - flight.sent.at <= START_KM * US_PER_KM;
-
 function listTags(visit: Visit, { isRescued }: VisitResult, status: Status): VisitTag[] {
-  const { trips } = visit;
-  if (status === 'unsynced' && trips.every(({ request, answer }) => isNear(request) && isNear(answer)))
-    return [status, 'long-chain'];
   if (status === 'error' || !isHedged(visit)) return [status];
   return [status, isRescued ? 'rescued' : 'needless-hedge'];
 }
@@ -57,7 +44,7 @@ export function createVisitsJudge(
   const ledger = new Ledger(({ body }) => body as MenuMessages['request']);
   let dishCount = 0;
   let visit: Visit;
-  let facts: VisitFacts = { dishCount, loadedDishes: [], isLoading: false, latest: null, lateCount: 0 };
+  let facts: VisitFacts = { dishCount, loadedDishes: [], isLoading: false, latest: null, repeatCount: 0 };
 
   function onSent(message: LoggedMessage, firstDish: number): void {
     const trip = visit.trips.find((other) => other.firstDish === firstDish && isWorkedOn(other));
@@ -85,8 +72,8 @@ export function createVisitsJudge(
     const loadedStatus = isSlow(result) ? 'unsynced' : 'right';
     const status = result.isLoaded ? loadedStatus : 'error';
     const tags = listTags(visit, result, status);
-    const lateCount = facts.lateCount + Number(status !== 'right');
-    facts = { ...facts, isLoading: false, latest: result, lateCount };
+    const repeatCount = facts.repeatCount + Number(isHedged(visit));
+    facts = { ...facts, isLoading: false, latest: result, repeatCount };
     const explain = explainVisit(visit, result, strategy);
     report({ id, node: 'phone', startUs, endUs, status, listTags: () => tags, explain });
   }
