@@ -18,6 +18,8 @@ export interface Picture {
   readonly bytes: number;
   /** Undefined while it is in the buffer. */
   message?: LoggedMessage;
+  /** How long it kept the link busy. */
+  sendingUs?: Micros;
 }
 
 type LaneMark = Explanation['marks'][number];

@@ -17,15 +17,15 @@ import {
   TOO_OLD_US,
 } from './explain-feed';
 
-/** A picture counts as small up to this size, and its time in the buffer or on the link as long from this time on. */
-const SMALL_BYTES = 75_000;
+/** A picture's time in the buffer or on the link counts as long from this time on. */
 const LONG_WAIT_US = 5 * second;
 
 /**
- * Of what Sam sees. `queued`: too old, after a long wait in the buffer. `small`: also small. `slow-to-send`: too old,
- * after a long time on the link, which has lost nothing since. `skipped`: recent, and the picture before it was dropped.
+ * Of what Sam sees. `queued`: too old, after a long wait in the buffer. `standing`: also exactly as big as the link
+ * carries per second. `slow-to-send`: too old, after a long time on the link, which has lost nothing since. `skipped`:
+ * recent, and the picture before it was dropped.
  */
-export type FeedTag = Status | 'queued' | 'small' | 'slow-to-send' | 'skipped';
+export type FeedTag = Status | 'queued' | 'standing' | 'slow-to-send' | 'skipped';
 
 export interface FeedFacts {
   readonly takenNumber: number;
@@ -34,7 +34,6 @@ export interface FeedFacts {
   readonly shownNumber: number | null;
   /** Its age, when Sam last looked. */
   readonly ageUs: Micros | null;
-  readonly droppedCount: number;
 }
 
 export function createFeedJudge(
@@ -58,7 +57,6 @@ export function createFeedJudge(
     bufferedCount: 0,
     shownNumber: null,
     ageUs: null,
-    droppedCount: 0,
   };
 
   function listViewTags(picture: Picture, ageUs: Micros): [Status, ...FeedTag[]] {
@@ -66,7 +64,7 @@ export function createFeedJudge(
     const tags: [Status, ...FeedTag[]] = ['wrong'];
     const isQueued = getBufferedUs(picture) >= LONG_WAIT_US;
     if (isQueued) tags.push('queued');
-    if (isQueued && picture.bytes <= SMALL_BYTES) tags.push('small');
+    if (isQueued && picture.sendingUs === second) tags.push('standing');
     if (!lost && getTravelUs(picture) >= LONG_WAIT_US) tags.push('slow-to-send');
     return tags;
   }
@@ -98,8 +96,7 @@ export function createFeedJudge(
     pictures.set(picture.number, picture);
     const dropped = pictures.get(droppedNumber ?? 0);
     const bufferedCount = facts.bufferedCount + Number(!dropped);
-    const droppedCount = facts.droppedCount + Number(Boolean(dropped));
-    facts = { ...facts, takenNumber: picture.number, bufferedCount, droppedCount };
+    facts = { ...facts, takenNumber: picture.number, bufferedCount };
     if (dropped !== picture)
       reportPicture(picture, 'right', explainAdmission(picture, sending ? bufferedCount : 0));
     if (!dropped) return;
@@ -131,6 +128,7 @@ export function createFeedJudge(
       const message = ledger.read(entry);
       if (message?.end) onMessageEnd(message);
       else if (message) onSent(message);
+      else if (entry.type === 'timer set' && sending) sending.sendingUs = entry.delayUs;
       else if (entry.type === 'timer fired') sending = null;
       else if (entry.type === 'completed') onTaken(entry.observation.value as Admission);
       else if (entry.type === 'invoked') {

@@ -94,7 +94,6 @@ function readFeed(trace: readonly Entry[], { bufferSize, dropsOldest }: Params) 
       isDown: boot?.type === 'crashed',
       shown,
       age: shown ? number - shown.number : null,
-      droppedCount: drops.size,
     };
   });
   const getSecond = (number: number) => seconds[number - 1] ?? expect.unreachable();
@@ -147,7 +146,8 @@ function readFeed(trace: readonly Entry[], { bufferSize, dropsOldest }: Params) 
       right: shown && !isOld,
       wrong: isOld,
       queued: isQueued,
-      small: isQueued && getBytes(Number(shown?.number)) <= 75_000,
+      standing:
+        isQueued && getBytes(Number(shown?.number)) === getParam('bytesPerSecond', Number(shown?.sent.id)),
       'slow-to-send':
         isOld &&
         Number(spans['on the link']) >= 5 * second &&
@@ -207,7 +207,6 @@ function readFeed(trace: readonly Entry[], { bufferSize, dropsOldest }: Params) 
   return {
     readView,
     readPicture,
-    getSecond,
     isEverDropped: (n: number) => drops.has(n),
     isEverSent: (n: number) => messages.some(({ number }) => number === n),
   };
@@ -229,7 +228,7 @@ describe('the judge of the oven’s feed', () => {
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
     checkOutcomes(
       runs,
-      ['unknown', 'right', 'wrong', 'error', 'queued', 'small', 'slow-to-send', 'skipped'],
+      ['unknown', 'right', 'wrong', 'error', 'queued', 'standing', 'slow-to-send', 'skipped'],
       (run) => {
         const feed = readFeed(run.trace, run.params);
         for (const { node, startUs, status } of listFinalOutcomes(run))
@@ -241,10 +240,6 @@ describe('the judge of the oven’s feed', () => {
             ? feed.readView(number)
             : feed.readPicture(number, outcome.endUs / second + 1);
           if (outcome.status === 'error') expect(feed.isEverSent(number)).toBe(false);
-          if (isView)
-            expect(system.gauges.dropped?.read(outcome.moment.facts as FeedFacts, 0).value).toBe(
-              feed.getSecond(number).droppedCount,
-            );
           return { claims, tags: Object.entries(tags).flatMap(([tag, is]) => (is ? tag : [])) };
         };
       },

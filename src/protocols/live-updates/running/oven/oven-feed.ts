@@ -133,21 +133,18 @@ export const ovenFeed: RunningSystem<FeedFacts, FeedTag> = {
     { label: 'Tablet', nodes: ['tablet'] },
     { label: 'Buffer', nodes: ['camera'] },
   ],
-  statusNames: { right: 'recent or kept', wrong: 'too old', error: 'dropped', unknown: 'no picture' },
+  statusNames: {
+    right: 'picture recent or kept',
+    wrong: 'picture too old',
+    error: 'picture dropped',
+    unknown: 'no picture',
+  },
   gapUs: second,
   recentCount: 4,
   getRequests: (index) => [{ node: 'camera', op: { f: 'take picture', value: index + 1 } }],
   actions: {},
   gauges: {
     age: { read: readAge },
-    dropped: {
-      isTotal: true,
-      read: ({ droppedCount: value }) => ({
-        value,
-        text: String(value),
-        tone: value > 0 ? 'waiting' : 'plain',
-      }),
-    },
   },
   sliders: {
     size: {
