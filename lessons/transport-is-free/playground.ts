@@ -1,15 +1,16 @@
 import { definePlayground } from '#/course/author';
 import { tracking } from '#/protocols/live-updates/running/tracking/tracking';
+import curves from './curves.json' with { type: 'json' };
+
+const late = { type: 'count', status: 'unknown', label: 'late reports', singular: 'late report' } as const;
+const paid = { type: 'gauge', gauge: 'paid', label: 'dollars paid', singular: 'dollar paid' } as const;
 
 export default definePlayground({
   system: tracking,
+  intro:
+    'A courier sends numbered reports to the shop’s tracker, and the shop pays for all that the tracker sends to Nora’s phone.',
   rows: [
-    {
-      id: 'poll',
-      label: 'Poll',
-      rule: 'The tracker answers every poll with its whole page.',
-      params: {},
-    },
+    { id: 'poll', label: 'Poll', rule: 'The tracker answers every poll with its whole page.', params: {} },
     {
       id: 'conditional',
       label: 'Poll + 304',
@@ -19,42 +20,83 @@ export default definePlayground({
     {
       id: 'push',
       label: 'Push + 304',
-      rule: 'The tracker also pushes each report. Polls go on, and can get a 304.',
+      rule: 'The tracker pushes each report. Polls go on, and get a 304 if nothing is new.',
       params: { hasConditionalPolls: true, delivery: 'both' },
     },
   ],
   sliders: ['poll', 'reports'],
-  meters: [
-    { type: 'gauge', gauge: 'bill', label: 'paid in 12 s' },
-    { type: 'gauge', gauge: 'wait', label: 'longest wait' },
-  ],
+  meters: [late, { type: 'gauge', gauge: 'bill', label: 'paid in the last 12 s' }, paid],
+  curves,
   steps: [
     {
+      id: 'when-polling-is-cheaper',
+      guess: {
+        facts:
+          'The courier reports about every 6 s. Each whole page costs $1.80, polled or pushed. A 304 costs almost nothing.',
+        question: 'From which polling interval on is “Poll” the cheaper design?',
+        options: ['3 s', '5 s', '7 s', 'Never'],
+        answer: 2,
+      },
+      rows: ['poll', 'push'],
+      meters: [paid, late],
+      controls: [{ type: 'slider', slider: 'poll' }],
+      curve: { slider: 'poll', unit: 'per 100 reports' },
+      text: 'Poll less and less often, until “Poll” is cheaper.',
+      hint: 'Drag “Poll every” all the way up, and wait for two reports.',
+      range: { slider: 'poll', min: 7 },
+      needs: [{ row: 'push', tag: 'right' }],
+      count: 2,
+      solution: [{ type: 'set', slider: 'poll', value: 7 }],
+      conclusion:
+        '“Poll” is cheaper only once polls are rarer than reports. Its price is that about 40 of 100 reports come late. Push pays once per report, and none is late.',
+    },
+    {
       id: 'same-page-three-times',
-      text: 'Make “Poll + 304” deliver the same page to Nora three times.',
-      hint: 'Set “Nora’s delay” to 1600 ms. Her phone then polls again before the answer is back.',
-      conclusion: 'Polls keep fetching a page until the phone has it.',
+      guess: {
+        facts:
+          'The phone polls every second, without waiting for its last answer. Suppose that each message between Nora and the tracker takes 1.6 s.',
+        question: 'How often does “Poll + 304” send each new page?',
+        options: ['Once', 'Twice', '4 times', '6 times'],
+        answer: 2,
+      },
+      rows: ['poll', 'conditional'],
+      meters: [paid],
+      controls: [{ type: 'slider', slider: 'delay' }],
+      curve: { slider: 'delay', unit: 'per 100 reports' },
+      text: 'Raise Nora’s delay to 1600 ms, and count the pages.',
+      hint: 'Set “Nora’s delay” to 1600 ms, and wait for the courier’s next report.',
+      range: { slider: 'delay', min: 1600 },
       needs: [{ row: 'conditional', tag: 'repeated' }],
       solution: [{ type: 'set', slider: 'delay', value: 1600 }],
+      conclusion:
+        'At 1600 ms, each page goes out 4 times, because polls that name the old report keep arriving for a whole round trip. Conditional requests still save a third of the bill.',
     },
     {
-      id: 'nothing-to-save',
-      text: 'Make “Poll + 304” send only whole pages, and no 304, for 12 s.',
-      hint: 'Set “Report every” to 2 s, and “Poll every” to 3 s. Reports then come more often than polls.',
-      conclusion: '304 saves nothing if every poll needs a newer page.',
-      needs: [{ row: 'conditional', tag: 'only-pages' }],
-      solution: [
-        { type: 'set', slider: 'reports', value: 2 },
-        { type: 'set', slider: 'poll', value: 3 },
+      id: 'repair-a-lost-push',
+      rows: ['poll', 'push'],
+      meters: [late, paid],
+      controls: [{ type: 'links' }],
+      text: 'Make a push get lost, and still get that same report to Nora, before the next one replaces it.',
+      hint: 'Cut the link to Nora. As soon as the tracker has a new report, heal the link.',
+      needs: [{ row: 'push', tag: 'repaired' }],
+      misses: [
+        {
+          row: 'push',
+          tag: 'unknown',
+          text: 'While the link is cut, polls fail too. Heal it just after the tracker gets a new report.',
+        },
       ],
-    },
-    {
-      id: 'ignored-page',
-      text: 'In “Push + 304”, make an old page reach Nora after a newer one.',
-      hint: 'Press “Delay the next page by 8 s”, and wait for the next push to overtake that page.',
-      conclusion: 'The phone ignored the older page, but the shop paid for it.',
-      needs: [{ row: 'push', tag: 'ignored' }],
-      solution: [{ type: 'act', action: 'hold' }],
+      solution: [
+        { type: 'cut', link: 'tracker-phone' },
+        4,
+        { type: 'heal', link: 'tracker-phone' },
+        1,
+        { type: 'cut', link: 'tracker-phone' },
+        3.5,
+        { type: 'heal', link: 'tracker-phone' },
+      ],
+      conclusion:
+        'The tracker never sent the lost push again. Nora got the report because her phone keeps polling. That safety net is cheap: while pushes arrive, a poll needs only a short answer.',
     },
   ],
 });

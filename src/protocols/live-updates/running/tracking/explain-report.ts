@@ -24,8 +24,6 @@ export interface Report {
   /** A page with this report that came after a newer one. */
   ignored?: { readonly page: LoggedMessage; readonly shownNumber: number; readonly atUs: Micros };
   isOverdue: boolean;
-  /** True if one of its pages ended a run of several pages, and left no 304 on the bill. */
-  endsRunOfPages: boolean;
 }
 
 function describeDrop(subject: string, message: LoggedMessage | undefined): string | undefined {

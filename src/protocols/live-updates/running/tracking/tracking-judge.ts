@@ -9,17 +9,13 @@ import { MAX_DELAY_US } from '../../spec';
 import type { Update } from '../../types';
 import { explainReport, PAGE_BYTES, type Report } from './explain-report';
 
-/** The bill and the longest wait are of this much time, in which the courier’s intervals fit evenly. */
+/** The bill is of this much time, in which the courier’s intervals fit evenly. */
 export const BILLED_US = 12 * second;
 /** At least as many as a strip shows. */
 const KEPT_REPORTS = 18;
-const RUN_OF_PAGES = 3;
 
-/**
- * `repeated`: three pages with it have arrived. `only-pages`: see `endsRunOfPages`. `ignored`: a page with it came
- * after a newer one.
- */
-export type TrackingTag = Status | 'repeated' | 'only-pages' | 'ignored';
+/** `repeated`: three pages with it have arrived. `repaired`: its push was dropped, and then a poll fetched it. */
+export type TrackingTag = Status | 'repeated' | 'repaired';
 
 export interface Charge {
   readonly atUs: Micros;
@@ -32,29 +28,27 @@ export interface TrackingFacts {
   /** The newest report at each node, or 0. */
   readonly numbers: { readonly courier: number; readonly tracker: number; readonly phone: number };
   readonly charges: readonly Charge[];
-  /** For the latest reports, and those that Nora lacks. `endUs` is null while Nora waits. */
-  readonly waits: readonly { readonly startUs: Micros; readonly endUs: Micros | null }[];
+  /** All that the tracker has sent. */
+  readonly sentBytes: number;
 }
 
 const getNumber = ({ body }: EntryOf<'sent'>) => (body as unknown as Update | null)?.sequenceNumber ?? 0;
+
+const isRepaired = ({ number, pages: [first], arrival }: Report) =>
+  first?.sent.kind === 'change' && first.end?.type === 'dropped' && arrival?.number === number;
 
 export function createTrackingJudge(
   report: (outcome: Outcome<TrackingTag>) => void,
 ): RunningJudge<TrackingFacts> {
   const ledger = new Ledger(getNumber, ['answer']);
   let reports: Report[] = [];
-  let pageCount = 0;
   let sentNumber = 0;
-  let facts: TrackingFacts = { numbers: { courier: 0, tracker: 0, phone: 0 }, charges: [], waits: [] };
+  let facts: TrackingFacts = { numbers: { courier: 0, tracker: 0, phone: 0 }, charges: [], sentBytes: 0 };
 
   const findReport = (number: number) => reports.find((other) => other.number === number);
 
   function setNumber(node: keyof TrackingFacts['numbers'], number: number): void {
-    const waits = reports.map(({ invoked, arrival }) => ({
-      startUs: invoked.at,
-      endUs: arrival?.atUs ?? null,
-    }));
-    facts = { ...facts, waits, numbers: { ...facts.numbers, [node]: number } };
+    facts = { ...facts, numbers: { ...facts.numbers, [node]: number } };
   }
 
   /** Reports it again after each change, once Nora has it or it is overdue. */
@@ -64,8 +58,7 @@ export function createTrackingJudge(
     const status = item.isOverdue ? 'unknown' : 'right';
     const tags: TrackingTag[] = [status];
     if (item.pages.filter(({ end }) => end?.type === 'delivered').length >= 3) tags.push('repeated');
-    if (item.endsRunOfPages) tags.push('only-pages');
-    if (item.ignored) tags.push('ignored');
+    if (isRepaired(item)) tags.push('repaired');
     const endUs = Math.min(item.arrival?.atUs ?? Infinity, startUs + MAX_DELAY_US);
     report({
       id,
@@ -88,11 +81,10 @@ export function createTrackingJudge(
     facts = {
       ...facts,
       charges: [...facts.charges.filter(({ atUs }) => atUs > sent.at - BILLED_US), charge],
+      sentBytes: facts.sentBytes + charge.bytes,
     };
     sentNumber = Math.max(sentNumber, number);
-    pageCount = sent.body === null ? 0 : pageCount + 1;
     item?.pages.push(message);
-    if (item && pageCount >= Math.max(RUN_OF_PAGES, facts.charges.length)) item.endsRunOfPages = true;
     publish(item);
   }
 
@@ -122,13 +114,11 @@ export function createTrackingJudge(
 
   function onReported(invoked: EntryOf<'invoked'>): void {
     const number = facts.numbers.courier + 1;
-    const item = { invoked, number, pages: [], isOverdue: false, endsRunOfPages: false };
-    // An old report stays if it is, or can become, the first that Nora lacks, and while its wait counts.
+    const item = { invoked, number, pages: [], isOverdue: false };
+    // An old report stays if it is, or can become, the first that Nora lacks.
     const { phone, tracker } = facts.numbers;
     const isKept = (other: Report) =>
-      other.number > number - KEPT_REPORTS ||
-      [phone, tracker].includes(other.number - 1) ||
-      Number(other.arrival?.atUs) > invoked.at - BILLED_US;
+      other.number > number - KEPT_REPORTS || [phone, tracker].includes(other.number - 1);
     reports = [...reports.filter(isKept), item];
     setNumber('courier', number);
   }

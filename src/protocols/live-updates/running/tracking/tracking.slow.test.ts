@@ -57,11 +57,6 @@ function readTracking(trace: readonly Entry[], id: string, nowUs: number) {
   const pages = replies.filter((page) => page.number === number);
   const getShownBefore = (page: (typeof replies)[number]) =>
     max(arrived.slice(0, Math.max(0, arrived.indexOf(page))), (other) => other.number) ?? 0;
-  const endsRunOfPages = (page: (typeof replies)[number]) => {
-    const index = replies.indexOf(page);
-    const last304 = replies.slice(0, index).findLastIndex(({ sent }) => sent.kind === 'not modified');
-    return index - last304 >= 3 && (replies[last304]?.sent.at ?? -Infinity) <= page.sent.at - 12 * second;
-  };
   const claims: Claim[] = [
     [
       /After 5 s, Nora hasn’t got #(\d+)/,
@@ -125,15 +120,14 @@ function readTracking(trace: readonly Entry[], id: string, nowUs: number) {
     right: getWaitUs(report) <= 5 * second,
     unknown: getWaitUs(report) > 5 * second,
     repeated: pages.filter(({ fate }) => fate === 'delivered').length >= 3,
-    'only-pages': pages.some(endsRunOfPages),
-    ignored: pages.some((page) => getShownBefore(page) > number),
+    repaired:
+      arrival?.number === number &&
+      arrival.sent.kind === 'answer' &&
+      pages.some(({ sent, end }) => sent.kind === 'change' && end?.type === 'dropped'),
   };
   const billed = replies.filter(({ sent }) => sent.at > nowUs - 12 * second);
-  const bill = sum(billed, ({ sent }) => (sent.kind === 'not modified' ? 0.045 : 1.8));
-  const awaited = reports.filter(
-    (other) => (findArrival(other.number)?.end?.at ?? nowUs) > nowUs - 12 * second,
-  );
-  return { claims, tags, bill, waitUs: Number(max(awaited, getWaitUs)) };
+  const getCost = ({ sent }: (typeof replies)[number]) => (sent.kind === 'not modified' ? 0.045 : 1.8);
+  return { claims, tags, bill: sum(billed, getCost), paid: sum(replies, getCost), waitUs: getWaitUs(report) };
 }
 
 describe('the judge of the courier’s reports', () => {
@@ -159,13 +153,13 @@ describe('the judge of the courier’s reports', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    checkOutcomes(runs, ['right', 'unknown', 'repeated', 'only-pages', 'ignored'], (run) => (outcome) => {
+    checkOutcomes(runs, ['right', 'unknown', 'repeated', 'repaired'], (run) => (outcome) => {
       const { view, facts } = outcome.moment;
       const trace = run.trace.filter(({ event }) => event <= view.index);
-      const { claims, tags, bill, waitUs } = readTracking(trace, outcome.id, view.at);
+      const { claims, tags, bill, paid } = readTracking(trace, outcome.id, view.at);
       const read = (id: string) => Number(system.gauges[id]?.read(facts as TrackingFacts, view.at).value);
       expect(Math.abs(read('bill') - bill)).toBeLessThan(0.0051);
-      expect(Math.abs(read('wait') - waitUs / second)).toBeLessThan(0.051);
+      expect(Math.abs(read('paid') - paid)).toBeLessThan(0.0051);
       return { claims, tags: Object.entries(tags).flatMap(([tag, is]) => (is ? tag : [])) };
     });
   });
@@ -181,21 +175,9 @@ it('states a limit that no polled report exceeds', () => {
     const { text = '', isCrossed } = system.sliders.poll?.describeLimit?.(session.settings.values) ?? {};
     const limitMs = parseMs(/up to (\S+ s)/.exec(text)?.[1] ?? '');
     expect(isCrossed).toBe(limitMs > 5000);
-    const outcomes = recorded.flatMap(listFinalOutcomes).filter(({ startUs }) => startUs > 6 * second);
-    for (const { moment } of outcomes.slice(3))
-      expect(
-        1000 * Number(system.gauges.wait?.read(moment.facts as TrackingFacts, moment.view.at).value),
-      ).toBeLessThanOrEqual(limitMs);
+    for (const run of recorded)
+      for (const { id, startUs } of listFinalOutcomes(run))
+        if (startUs > 6 * second)
+          expect(readTracking(run.trace, id, session.nowUs).waitUs / 1000).toBeLessThanOrEqual(limitMs);
   }
-});
-
-it('bills “Poll + 304” as much as “Poll” once it has sent only pages', () => {
-  const { runs: recorded } = playScript(system, DESIGNS, [9, set('reports', 2), set('poll', 3), 12]);
-  const [plain = [], conditional = []] = recorded.map(listFinalOutcomes);
-  const first = conditional.find((outcome) => outcome.listTags().includes('only-pages'));
-  const bills = [first, plain.find(({ id }) => id === first?.id)].map((outcome) => {
-    const { facts, view } = outcome?.moment ?? expect.unreachable();
-    return system.gauges.bill?.read(facts as TrackingFacts, view.at).value;
-  });
-  expect(bills).toEqual([7.2, 7.2]);
 });

@@ -1,6 +1,6 @@
 /** A courier who keeps reporting. The designs differ in `delivery` and `hasConditionalPolls`. */
 
-import { max, sum } from 'd3-array';
+import { sum } from 'd3-array';
 import type { ProtocolModule } from '#/engine/contracts';
 import { createLossSlider, formatMs, setDelay } from '#/engine/running/network-sliders';
 import type { Reading, RunningSystem, SliderValues } from '#/engine/running/running-system';
@@ -13,7 +13,7 @@ import { screen, source, tracker } from '../../roles';
 import billScenario from '../../scenarios/transport-is-free';
 import { formatDollars, MAX_DELAY_US, toDollars } from '../../spec';
 import type { UpdateDisk, UpdateMessages, UpdateParams } from '../../types';
-import { BILLED_US, createTrackingJudge, type TrackingFacts, type TrackingTag } from './tracking-judge';
+import { createTrackingJudge, type TrackingFacts, type TrackingTag } from './tracking-judge';
 import { listBilled, trackingScene } from './tracking-scene';
 
 const PHONE_LINK = ['tracker', 'phone'] as const;
@@ -66,12 +66,9 @@ function readBill(facts: TrackingFacts, nowUs: Micros): Reading {
   return { value, text: formatDollars(value), tone: 'plain' };
 }
 
-function readWait({ waits }: TrackingFacts, nowUs: Micros): Reading {
-  const recent = waits.filter(({ endUs }) => (endUs ?? nowUs) > nowUs - BILLED_US);
-  const waitUs = max(recent, ({ startUs, endUs }) => (endUs ?? nowUs) - startUs);
-  if (waitUs === undefined) return { value: null, text: '–', tone: 'plain' };
-  const value = Math.round(waitUs / (100 * ms)) / 10;
-  return { value, text: `${value} s`, tone: waitUs > MAX_DELAY_US ? 'waiting' : 'plain' };
+function readPaid({ sentBytes }: TrackingFacts): Reading {
+  const value = toDollars(sentBytes);
+  return { value, text: String(Math.round(value)), tone: 'plain' };
 }
 
 export const tracking: RunningSystem<TrackingFacts, TrackingTag> = {
@@ -82,7 +79,7 @@ export const tracking: RunningSystem<TrackingFacts, TrackingTag> = {
     kind === 'question' ? 'poll' : `#${(body as { sequenceNumber: number }).sequenceNumber}`,
   lanes: ['courier', 'tracker', 'phone'],
   clientGroups: [{ label: 'Reports', nodes: ['courier'] }],
-  statusNames: { right: 'news within 5 s', unknown: 'late' },
+  statusNames: { right: 'report seen within 5 s', unknown: 'late report' },
   gapUs: GAP_SECONDS * second,
   recentCount: 3,
   // Every second report is a second later, so that polls can't always come just after the news.
@@ -91,7 +88,7 @@ export const tracking: RunningSystem<TrackingFacts, TrackingTag> = {
       ? [{ node: 'courier', op: { f: 'report' }, afterUs: REPORT_OFFSET_US + (count % 2) * second }]
       : [],
   actions: { hold: { label: 'Delay the next page by 8 s', requests: [], react: holdPage } },
-  gauges: { bill: { read: readBill }, wait: { read: readWait } },
+  gauges: { bill: { read: readBill }, paid: { isTotal: true, read: readPaid } },
   sliders: {
     // No rare poll keeps step with the reports, which would hide how late it can be.
     poll: {
