@@ -1,12 +1,24 @@
 import { definePlayground } from '#/course/author';
 import { books } from '#/protocols/job-queue/running/books';
+import curves from './curves.json' with { type: 'json' };
+
+const extra = { type: 'gauge', gauge: 'extra', label: 'extra books', singular: 'extra book' } as const;
+const rejected = {
+  type: 'count',
+  status: 'error',
+  label: 'orders over our queue’s limit',
+  singular: 'order over our queue’s limit',
+} as const;
+const cutA = [{ type: 'cut', link: 'queue-A' }, 2, { type: 'heal', link: 'queue-A' }] as const;
 
 export default definePlayground({
   system: books,
+  intro:
+    'Workers A and B take orders for photo books from a queue, have each book printed, and then delete its job.',
   rows: [
     {
       id: 'timeout',
-      label: 'Timeout',
+      label: 'Timeout only',
       rule: 'The queue hides a delivered job (dashed) until its delete or the timeout.',
       params: {},
     },
@@ -18,47 +30,90 @@ export default definePlayground({
     },
     {
       id: 'key',
-      label: '+ Key',
+      label: 'Idempotency key',
       rule: 'Workers send heartbeats, and the printer ignores a key that it knows.',
       params: { hasHeartbeats: true, isIdempotent: true },
     },
   ],
   sliders: ['work', 'timeout'],
   meters: [
-    { type: 'gauge', gauge: 'extra', label: 'extra books' },
-    { type: 'gauge', gauge: 'wait', label: 'longest wait' },
+    extra,
+    { type: 'gauge', gauge: 'unprinted', label: 'orders in progress', singular: 'order in progress' },
+    rejected,
   ],
+  curves,
   steps: [
     {
-      id: 'held-by-heartbeats',
-      text: 'Make heartbeats keep a job with a worker that can’t finish it.',
-      hint: 'Cut the link between worker A and the printer.',
-      conclusion: 'A heartbeat shows that a worker is alive, not that it makes progress.',
-      needs: [{ row: 'heartbeats', tag: 'held' }],
-      solution: [{ type: 'cut', link: 'A-printer' }],
+      id: 'how-slow-is-too-slow',
+      guess: {
+        facts:
+          'The visibility timeout is 2 s. A worker gets a job, works, sends “print”, waits for “ok”, and sends “delete”. Each message takes 0.2 s.',
+        question: 'At which work time does “Timeout only” first print extra books?',
+        options: ['1.5 s', '2 s', '2.5 s'],
+        answer: 0,
+      },
+      rows: ['timeout', 'heartbeats'],
+      meters: [extra],
+      controls: [{ type: 'slider', slider: 'work' }],
+      text: 'Make the work slower, one stop at a time, until a book is printed twice.',
+      hint: 'Set “Work takes” to 1.5 s, and wait for a few orders.',
+      range: { slider: 'work', min: 1500 },
+      needs: [
+        { row: 'timeout', tag: 'wrong' },
+        { row: 'heartbeats', tag: 'right', isSameRequest: true },
+      ],
+      solution: [{ type: 'set', slider: 'work', value: 1500 }],
+      conclusion:
+        'Work of 1.5 s is already too slow, because the timeout must also cover the four messages. No worker has failed. “Heartbeats” prints no extra book, even if the work outlasts the timeout.',
     },
     {
-      id: 'behind-a-rerun',
-      text: 'In “Timeout”, make an order wait while a job that hasn’t failed runs again.',
-      hint: 'Set “Work takes” to 2.5 s, which is longer than the timeout. Then wait for a few orders.',
-      conclusion: 'A timeout that is too short also wastes workers, so other orders wait.',
-      needs: [{ row: 'timeout', tag: 'crowded-out' }],
-      solution: [{ type: 'set', slider: 'work', value: 2500 }],
+      id: 'the-lost-delete',
+      guess: {
+        facts:
+          'The work is quick again, and fits into the timeout. Suppose that 30 % of the messages between the queue and the workers get lost.',
+        question: 'How many extra books does “Heartbeats” print, compared with “Timeout only”?',
+        options: ['None', 'Half as many', 'About as many'],
+        answer: 2,
+      },
+      rows: ['timeout', 'heartbeats'],
+      meters: [extra, rejected],
+      controls: [{ type: 'slider', slider: 'loss' }],
+      curve: {
+        slider: 'loss',
+        unit: 'per 100 orders. At high loss, few jobs reach a worker, and our full queue rejects orders',
+      },
+      text: 'Lose 30 % of the messages, and watch the deletes.',
+      hint: 'Set “Messages lost” to 30 %, and wait until a delete gets lost. Far above that, few jobs reach a worker.',
+      range: { slider: 'loss', min: 20, max: 50 },
+      needs: [
+        { row: 'heartbeats', tag: 'wrong' },
+        { row: 'timeout', tag: 'wrong' },
+      ],
+      solution: [{ type: 'set', slider: 'loss', value: 30 }],
+      conclusion:
+        'Heartbeats protect a job only while it runs. If its delete gets lost, the finished job looks crashed, and runs again. In the long run, both shops print about as many extra books.',
     },
     {
       id: 'only-with-key',
-      text: 'Make two shops print an order twice, while “+ Key” prints it once.',
-      hint: 'Set “Visibility timeout” to 1 s and “Messages lost” to 30 %. Then wait for a few orders.',
-      conclusion: 'The key stopped the second book, but the job still ran twice.',
+      rows: ['heartbeats', 'key'],
+      meters: [extra],
+      controls: [{ type: 'links' }],
+      text: 'No worker is slow, and none crashes. Cut the right link at the right moment, so that “Heartbeats” prints an extra book.',
+      hint: 'Cut the link between the queue and A while A works on a job. If A was idle, heal the link and try again.',
       needs: [
         { row: 'key', tag: 'ignored' },
         { row: 'heartbeats', tag: 'wrong', isSameRequest: true },
-        { row: 'timeout', tag: 'wrong', isSameRequest: true },
       ],
-      solution: [
-        { type: 'set', slider: 'timeout', value: 1000 },
-        { type: 'set', slider: 'loss', value: 30 },
+      misses: [
+        {
+          row: 'heartbeats',
+          tag: 'held',
+          text: 'A can’t reach the printer, so it prints nothing. It must print, without the queue hearing of it.',
+        },
       ],
+      solution: [...cutA, 0.75, ...cutA, 1.25, ...cutA],
+      conclusion:
+        'A printed the book, and no delete reached the queue in time. So the job ran twice in both shops. “Idempotency key” printed only one book, because its printer recognised the second request.',
     },
   ],
 });

@@ -1,6 +1,5 @@
 /** Follows each order to its books. It is wrong once it has two. */
 
-import { max } from 'd3-array';
 import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
@@ -9,20 +8,17 @@ import { describeExpiry, explainJob, isHeld, type JobState, type Run, type Track
 import { type Delivery, getJobNumber, getTimerName, MAX_JOBS } from './roles';
 
 /**
- * `crowded-out`: before its first delivery, the queue delivered another job again, whose run had no failure.
  * `held`: heartbeats keep it hidden, although its “print” was dropped.
  * `ignored`: it ran to its end twice, and has one book.
  */
-export type BookTag = Status | 'crowded-out' | 'held' | 'ignored';
+export type BookTag = Status | 'held' | 'ignored';
 
 export interface BookFacts {
   /** The orders with the latest books, by number. */
   readonly printed: readonly { readonly number: number; readonly bookCount: number }[];
   readonly extraCount: number;
-  /** The longest time from an order to its first book, among the latest few. */
-  readonly longestWaitUs: Micros;
-  /** When the oldest order without a book came. */
-  readonly waitingSinceUs: Micros | null;
+  /** Accepted orders that have no book yet. */
+  readonly unprintedCount: number;
 }
 
 const STATUSES: Readonly<Record<JobState, Status>> = {
@@ -39,7 +35,6 @@ const LATE_US = 6 * second;
 const MAX_RUN_US = 10 * second;
 /** More deliveries than fit in the longest run. */
 const RECENT_RUNS = 10;
-const RECENT_WAITS = 3;
 
 export function createBooksJudge(report: (outcome: Outcome<BookTag>) => void): RunningJudge<BookFacts> {
   const jobs = new Map<number, TrackedJob>();
@@ -47,7 +42,6 @@ export function createBooksJudge(report: (outcome: Outcome<BookTag>) => void): R
   /** The run that each worker has, until it deletes the job or polls again. */
   const activeRuns = new Map<string, Run>();
   let printed: readonly TrackedJob[] = [];
-  let waitsUs: readonly Micros[] = [];
   let extraCount = 0;
 
   function judge(job: TrackedJob, state: JobState, endUs: Micros): void {
@@ -56,7 +50,6 @@ export function createBooksJudge(report: (outcome: Outcome<BookTag>) => void): R
     const status = STATUSES[state];
     const tags: BookTag[] = [status];
     if (state === 'held' || state === 'ignored') tags.push(state);
-    else if (job.rival && state !== 'doubled' && !job.runs[0]?.expiry) tags.push('crowded-out');
     const explanation = explainJob(job, state, endUs);
     const { op: id, node, at: startUs } = job.invoked;
     report({ id, node, startUs, endUs, status, listTags: () => tags, explain: () => explanation });
@@ -84,7 +77,6 @@ export function createBooksJudge(report: (outcome: Outcome<BookTag>) => void): R
   function onPrinted(job: TrackedJob, run: Run, at: Micros): void {
     if (job.prints.length >= 2) return;
     job.prints.push({ run, at });
-    if (job.prints.length === 1) waitsUs = [...waitsUs.slice(1 - RECENT_WAITS), at - job.invoked.at];
     if (job.bookCount > 1) judge(job, 'doubled', at);
     else judge(job, job.prints.length > 1 ? 'ignored' : 'printed', at);
   }
@@ -154,8 +146,7 @@ export function createBooksJudge(report: (outcome: Outcome<BookTag>) => void): R
     getFacts: () => ({
       printed: printed.map(({ number, bookCount }) => ({ number, bookCount })),
       extraCount,
-      longestWaitUs: max(waitsUs) ?? 0,
-      waitingSinceUs: [...jobs.values()].find(({ bookCount }) => bookCount === 0)?.invoked.at ?? null,
+      unprintedCount: [...jobs.values()].filter(({ bookCount }) => bookCount === 0).length,
     }),
   };
 }

@@ -1,4 +1,4 @@
-import { group, max, range, sum } from 'd3-array';
+import { group, range, sum } from 'd3-array';
 import { expect, it } from 'vitest';
 import { getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import { createSnapshot } from '#/engine/results/snapshot';
@@ -142,7 +142,7 @@ function readOrder(trace: readonly Entry[], number: number, nowUs: number) {
     (!hasCrashed || list('delete').some(({ sent }) => isBeforeExpiry(sent)));
   const isWait = (text: string) => formatDuration(nowUs - orderedAt) === text;
   const facts: Record<string, (...groups: string[]) => unknown> = {
-    'The queue already held (\\d) jobs, which is its limit, so it rejected #N': (text) =>
+    'The queue already held (\\d) jobs, which is our limit, so it rejected #N': (text) =>
       !accepted.includes(number) &&
       accepted.filter((other) => listArrived('delete', other).length === 0).length === Number(text),
     'Worker (.) crashed': (name) => name === worker && (hasCrashed || job?.fate === 'receiver down'),
@@ -166,22 +166,18 @@ function readOrder(trace: readonly Entry[], number: number, nowUs: number) {
     'The job ran again, but the printer knew the key #N': () => printers.length === 2 && count === 1,
     'The job ran again, and printed a second book #N': () => count === 2,
   };
-  const getOrderedAt = (other: number) => Number(orders[other - 1]?.at);
-  const unprinted = accepted.find((other) => !bookTimes.has(other));
   return {
     status: accepted.includes(number) ? ['unsynced', 'right', 'wrong'][count] : 'error',
     numbers: {
       extraCount: sum(bookTimes.values(), ({ length }) => length - 1),
-      longestWaitUs:
-        max([...bookTimes].slice(-3), ([other, [book]]) => Number(book?.at) - getOrderedAt(other)) ?? 0,
-      waitingSinceUs: unprinted ? getOrderedAt(unprinted) : null,
+      unprintedCount: accepted.filter((other) => !bookTimes.has(other)).length,
     },
     claims: Object.entries(facts).map(([source, holds]) => claim(source, holds)),
   };
 }
 
 it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-  const phrases = { 'crowded-out': 'reran', held: 'heartbeats keep', ignored: 'knew the key' };
+  const phrases = { held: 'heartbeats keep', ignored: 'knew the key' };
   checkOutcomes(runs, Object.keys(phrases), ({ trace }) => (outcome) => {
     const number = toNumber(outcome.id);
     const { view, facts } = outcome.moment;

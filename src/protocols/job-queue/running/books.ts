@@ -61,7 +61,12 @@ export const books: RunningSystem<BookFacts, BookTag> = {
     kind === 'job' ? `#${(body as Delivery).number}` : (MESSAGE_NAMES[kind] ?? kind),
   lanes: ['queue', 'A', 'B', 'printer'],
   clientGroups: [{ label: 'Orders', nodes: ['queue'] }],
-  statusNames: { right: 'one book', unsynced: 'waiting', error: 'rejected', wrong: 'extra book' },
+  statusNames: {
+    right: 'one book',
+    unsynced: 'no book yet',
+    error: 'over our queue’s limit',
+    wrong: 'extra book',
+  },
   gapUs: 2 * second,
   recentCount: 4,
   getRequests: () => [{ node: 'queue', op: { f: 'enqueue' } }],
@@ -71,12 +76,7 @@ export const books: RunningSystem<BookFacts, BookTag> = {
       isTotal: true,
       read: ({ extraCount: value }) => ({ value, text: String(value), tone: value > 0 ? 'failed' : 'plain' }),
     },
-    wait: {
-      read({ longestWaitUs, waitingSinceUs }, nowUs) {
-        const value = Math.round(Math.max(longestWaitUs, nowUs - (waitingSinceUs ?? nowUs)) / second);
-        return { value, text: `${value} s`, tone: 'plain' };
-      },
-    },
+    unprinted: { read: ({ unprintedCount: value }) => ({ value, text: String(value), tone: 'plain' }) },
   },
   sliders: {
     work: {

@@ -81,7 +81,7 @@ function describeJob(job: TrackedJob, state: JobState, runs: readonly Run[], now
   const rerun = rival ? `A worker reran #${rival.number} first, although nothing had failed.` : '';
   switch (state) {
     case 'rejected':
-      return `The queue already held ${MAX_JOBS} jobs, which is its limit, so it rejected #${number}.`;
+      return `The queue already held ${MAX_JOBS} jobs, which is our limit, so it rejected #${number}.`;
     case 'held':
       return `${first?.sent.to}’s “print” never arrived, but its heartbeats keep #${number} hidden from the other worker.`;
     case 'waiting':
