@@ -1,8 +1,19 @@
 import { definePlayground } from '#/course/author';
 import { refunds } from '#/protocols/consumer-group/running/refunds';
 
+const skipped = {
+  type: 'gauge',
+  gauge: 'skipped',
+  label: 'refunds skipped',
+  singular: 'refund skipped',
+} as const;
+const extra = { type: 'gauge', gauge: 'extra', label: 'extra payments', singular: 'extra payment' } as const;
+const lag = { type: 'gauge', gauge: 'lag', label: 'refunds of lag', singular: 'refund of lag' } as const;
+
 export default definePlayground({
   system: refunds,
+  intro:
+    'A broker logs one refund per second, and its owner, consumer A or B, reads them in batches and pays them in a database.',
   rows: [
     {
       id: 'first',
@@ -19,46 +30,82 @@ export default definePlayground({
     {
       id: 'transaction',
       label: 'Transaction',
-      rule: 'One transaction pays and moves the offset, unless the offset has changed.',
+      rule: 'One transaction pays and moves the database’s offset, unless that offset has changed.',
       params: { commit: 'conditional' },
     },
   ],
   sliders: ['loss', 'work'],
-  meters: [
-    { type: 'gauge', gauge: 'skipped', label: 'skipped' },
-    { type: 'gauge', gauge: 'extra', label: 'extra payments' },
-    { type: 'gauge', gauge: 'lag', label: 'lag' },
-  ],
+  meters: [skipped, extra, lag],
   steps: [
     {
-      id: 'skip-without-crash',
-      text: 'Make “Commit first” skip a refund that its consumer tried to pay.',
-      hint: 'Set “Messages lost” to 40 %, so that a payment doesn’t reach the database.',
-      conclusion: 'After the commit, one lost payment is enough, even without a crash.',
-      needs: [{ row: 'first', tag: 'skipped-by-drop' }],
-      solution: [{ type: 'set', slider: 'loss', value: 40 }],
+      id: 'too-slow-to-commit',
+      guess: {
+        facts:
+          'Suppose that a batch takes A or B over 5 s. After 4 s without a poll, the broker replaces the owner, and then rejects its commit.',
+        question: 'How often does “Commit last” pay the refunds of that batch?',
+        options: ['Once', 'Twice', 'Again and again'],
+        answer: 2,
+      },
+      rows: ['first', 'last'],
+      meters: [extra],
+      controls: [{ type: 'slider', slider: 'work' }],
+      text: 'Slow the work down to 900 ms, and watch the committed offset.',
+      hint: 'Drag “Work per refund” all the way up. The batches grow, until one takes more than 4 s.',
+      range: { slider: 'work', min: 700 },
+      needs: [{ row: 'last', tag: 'wrong' }],
+      // More than a batch, so some refund has been paid three times.
+      count: 5,
+      solution: [{ type: 'set', slider: 'work', value: 900 }, 12],
+      conclusion:
+        'Nothing has crashed. “Commit last” pays the same batch again and again, because each owner is replaced before it commits. Smaller batches would end that. “Commit first” repeats nothing, and risks skipping refunds instead.',
     },
     {
-      id: 'twice-by-healing',
-      text: 'Make “Commit last” pay a refund twice, by healing a cut link.',
-      hint: 'Cut the link between the owner and the database. When the other consumer pays, heal it.',
-      conclusion: 'The replaced consumer kept retrying, and the repair let it pay.',
-      needs: [{ row: 'last', tag: 'healed-zombie' }],
-      solution: ['A-database', 'B-database'].flatMap(
-        (link) => [4, { type: 'cut', link }, 8, { type: 'heal', link }] as const,
-      ),
-    },
-    {
-      id: 'only-with-transaction',
-      text: 'Make two groups skip or repeat refunds, while “Transaction” survives a fault.',
-      hint: 'Set “Work per refund” to 400 ms. After about 5 s, press “Restart a consumer as it pays”.',
-      conclusion: 'The stored offset stays right. It costs an extra read per batch.',
+      id: 'safe-and-still-slow',
+      guess: {
+        facts:
+          'A third group keeps its offset in the database. One refund arrives per second, and handling it takes 1.2 s. The broker still rejects a replaced owner’s commits.',
+        question: 'What happens in “Transaction”?',
+        options: ['It falls behind', 'It stops paying', 'It pays twice', 'It keeps up'],
+        answer: 0,
+      },
+      rows: ['last', 'transaction'],
+      meters: [extra, lag],
+      controls: [{ type: 'slider', slider: 'work' }],
+      text: 'Slow the work down to 900 ms again, and compare the payments.',
+      hint: 'Drag “Work per refund” all the way up, and wait until the broker replaces an owner.',
+      range: { slider: 'work', min: 700 },
       needs: [
-        { row: 'transaction', tag: 'recovered' },
+        { row: 'transaction', tag: 'right' },
+        { row: 'last', tag: 'wrong', isSameRequest: true },
+      ],
+      solution: [{ type: 'set', slider: 'work', value: 900 }, 8],
+      conclusion:
+        '“Transaction” pays each refund once and moves on, because the database knows how far the payments have got. But it makes no consumer faster: the lag grows, here until our broker rejects new refunds.',
+    },
+    {
+      id: 'skipped-by-a-crash',
+      rows: ['first', 'transaction'],
+      meters: [skipped],
+      controls: [
+        { type: 'slider', slider: 'work' },
+        { type: 'action', action: 'reboot' },
+      ],
+      text: '“Commit first” has looked safe so far. Make it skip a refund, while “Transaction” pays that refund.',
+      hint: 'Set “Work per refund” to 400 ms, and let the batches grow. Then crash a consumer early in its batch.',
+      needs: [
         { row: 'first', tag: 'wrong' },
-        { row: 'last', tag: 'wrong' },
+        { row: 'transaction', tag: 'right', isSameRequest: true },
+      ],
+      misses: [
+        {
+          row: 'first',
+          tag: 'last-before-crash',
+          text: 'That payment was already on its way, and was the last of its batch. Crash a consumer that still holds unpaid refunds.',
+        },
       ],
       solution: [{ type: 'set', slider: 'work', value: 400 }, 5, { type: 'act', action: 'reboot' }],
+      conclusion:
+        '“Commit first” had committed the whole batch, so no consumer reads the unpaid rest again, and no error tells you. “Transaction” skips nothing, because its offset moves only together with a payment.',
     },
   ],
 });

@@ -38,7 +38,7 @@ export interface TrackedRefund {
 type LaneMark = Explanation['marks'][number];
 
 /** Returns the older of the batches of a refund's latest two payments, if those differ. */
-export function findAbandonedBatch({ payments: [first, second] }: TrackedRefund): Batch | undefined {
+function findAbandonedBatch({ payments: [first, second] }: TrackedRefund): Batch | undefined {
   if (!first || !second || first.subject === second.subject) return undefined;
   return first.subject.message.sent.id < second.subject.message.sent.id ? first.subject : second.subject;
 }

@@ -8,21 +8,16 @@ import type { Assignment, GroupMessages, GroupParams, Refund } from '../types';
 import {
   type Batch,
   explainRefund,
-  findAbandonedBatch,
   type RefundState,
   type TrackedRefund,
   type Write,
 } from './explain-refund';
 
-/**
- * `skipped-by-drop`: it was skipped because its payment was dropped.
- * `healed-zombie`: its repeated payment came from a replaced consumer, whose earlier try had hit a cut link.
- * `recovered`: it has one payment, after another was dropped, or from a consumer that crashed meanwhile.
- */
-export type RefundTag = Status | 'skipped-by-drop' | 'healed-zombie' | 'recovered';
+/** `last-before-crash`: the last refund of a batch, whose consumer crashed while the payment was on its way. */
+export type RefundTag = Status | 'last-before-crash';
 
 export interface RefundFacts {
-  /** The refunds with the latest payments or skips, by offset. */
+  /** The refunds with the latest payments or skips. The latest is last. */
   readonly settled: readonly { readonly offset: number; readonly paymentCount: number }[];
   readonly skippedCount: number;
   /** Payments for a refund that already had one. */
@@ -39,25 +34,20 @@ const STATUSES: Readonly<Record<RefundState, Status>> = {
 };
 /** An unpaid refund is reported as waiting from this age on. */
 const LATE_US = 4 * second;
-const SETTLED_COUNT = 4;
-
-function listTags(refund: TrackedRefund, state: RefundState): RefundTag[] {
-  const { droppedWrite, payments } = refund;
-  const tags: RefundTag[] = [STATUSES[state]];
-  if (state === 'paid' && (droppedWrite || payments[0]?.subject.crashedAt)) tags.push('recovered');
-  if (droppedWrite?.end?.type !== 'dropped') return tags;
-  if (state === 'skipped') tags.push('skipped-by-drop');
-  const { subject: batch, end } = droppedWrite;
-  if (end.reason === 'cut' && batch === findAbandonedBatch(refund) && batch === payments[1]?.subject)
-    tags.push('healed-zombie');
-  return tags;
-}
+/** Enough for the columns of the stage, also while two consumers pay different batches. */
+const SETTLED_COUNT = 24;
 
 const listOffsets = ({ message }: Batch) =>
   (message.sent.body as GroupMessages['batch']).refunds.map(({ offset }) => offset);
 
 const isWrite = (message: LoggedMessage<Batch | undefined> | undefined): message is Write =>
   message?.sent.kind === 'write' && message.subject !== undefined;
+
+function listTags({ offset, payments: [payment] }: TrackedRefund, state: RefundState): RefundTag[] {
+  const batch = payment?.subject;
+  const isLast = state === 'paid' && batch?.crashedAt !== undefined && listOffsets(batch).at(-1) === offset;
+  return isLast ? ['right', 'last-before-crash'] : [STATUSES[state]];
+}
 
 export function createRefundsJudge(
   { pollTimeoutUs }: GroupParams,
@@ -78,7 +68,7 @@ export function createRefundsJudge(
   const findRefund = ({ sent }: Write) => refunds.get((sent.body as GroupMessages['write']).refund.offset);
 
   function show(refund: TrackedRefund): void {
-    if (!settled.includes(refund)) settled = [...settled.slice(1 - SETTLED_COUNT), refund];
+    settled = [...settled.filter((other) => other !== refund).slice(1 - SETTLED_COUNT), refund];
   }
 
   function judge(refund: TrackedRefund, state: RefundState, endUs: Micros): void {
@@ -183,9 +173,7 @@ export function createRefundsJudge(
       }
     },
     getFacts: () => ({
-      settled: settled
-        .map(({ offset, paymentCount }) => ({ offset, paymentCount }))
-        .sort((a, b) => a.offset - b.offset),
+      settled: settled.map(({ offset, paymentCount }) => ({ offset, paymentCount })),
       skippedCount,
       extraCount,
       lag: logEnd - committed,

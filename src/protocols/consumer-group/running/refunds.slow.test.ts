@@ -140,9 +140,10 @@ function readRefund(trace: readonly Entry[], id: string, nowUs: number) {
     '(.) paid it again': (name) => second?.sent.from === name,
   };
   const tags = {
-    'skipped-by-drop': isSkipped && drop,
-    recovered: payments.length === 1 && (drop || hasPayerCrashed),
-    'healed-zombie': isZombie && drop?.fate === 'cut' && findBatch(drop) === older,
+    'last-before-crash':
+      payments.length === 1 &&
+      hasPayerCrashed &&
+      (findBatch(first)?.body as GroupMessages['batch'] | undefined)?.refunds.at(-1)?.offset === offset,
   };
   return {
     offset,
@@ -154,7 +155,7 @@ function readRefund(trace: readonly Entry[], id: string, nowUs: number) {
 
 it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
   const skippedCounts = new Map<PlayedRun, number>();
-  checkOutcomes(runs, ['skipped-by-drop', 'recovered', 'healed-zombie'], (run) => (outcome) => {
+  checkOutcomes(runs, ['last-before-crash'], (run) => (outcome) => {
     const { view } = outcome.moment;
     const { offset, count, tags, claims } = readRefund(
       run.trace.slice(0, view.entries),

@@ -45,7 +45,7 @@ export const refunds: RunningSystem<RefundFacts, RefundTag> = {
     links: ['broker', 'database'].flatMap((store) =>
       ['A', 'B'].map((id) => link(id, store, constantLatency((ROUND_TRIP_MS / 2) * ms))),
     ) as Scenario['links'],
-    playbackUsPerSecond: second,
+    playbackUsPerSecond: 1500 * ms,
     workload: [],
     script: [],
     knobs: [],
@@ -54,13 +54,18 @@ export const refunds: RunningSystem<RefundFacts, RefundTag> = {
   nameMessage: ({ kind }) => ({ write: 'pay', written: 'ok' })[kind] ?? kind,
   lanes: ['broker', 'A', 'B', 'database'],
   clientGroups: [{ label: 'Refunds', nodes: ['broker'] }],
-  statusNames: { right: 'paid once', unsynced: 'waiting', error: 'rejected', wrong: 'skipped or extra' },
+  statusNames: {
+    right: 'paid once',
+    unsynced: 'not paid yet',
+    error: 'over our broker’s limit',
+    wrong: 'skipped or paid again',
+  },
   gapUs: second,
   recentCount: 4,
   getRequests: () => [{ node: 'broker', op: { f: 'publish' } }],
   actions: {
     reboot: {
-      label: 'Restart a consumer as it pays',
+      label: 'Crash and restart a consumer as it pays',
       requests: [],
       react: (entry) =>
         entry.type === 'sent' && entry.kind === 'write'
@@ -106,7 +111,7 @@ export const refunds: RunningSystem<RefundFacts, RefundTag> = {
       getCommands: (value) => [{ verb: 'set', param: 'batchSize', value }],
     },
   },
-  crashable: { A: [-54, -6], B: [-54, 12] },
+  crashable: { A: [54, 0], B: [-54, 0] },
   cuttable: DATABASE_LINKS,
   createJudge: (design, report) => createRefundsJudge({ ...PARAMS, ...design }, report),
 };
