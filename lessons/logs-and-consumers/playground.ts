@@ -13,7 +13,7 @@ const lag = { type: 'gauge', gauge: 'lag', label: 'refunds of lag', singular: 'r
 export default definePlayground({
   system: refunds,
   intro:
-    'A broker logs one refund per second, and its owner, consumer A or B, reads them in batches and pays them in a database.',
+    'A broker’s log gets one refund per second, and one consumer, the owner, pays them in batches.',
   rows: [
     {
       id: 'first',
@@ -80,7 +80,7 @@ export default definePlayground({
       ],
       solution: [{ type: 'set', slider: 'work', value: 900 }, 8],
       conclusion:
-        '“Transaction” pays each refund once and moves on, because the database knows how far the payments have got. But it makes no consumer faster: the lag grows, here until our broker rejects new refunds.',
+        '“Transaction” pays each refund once and moves on, because the database knows how far the payments have got. But it makes no consumer faster: both lags grow, until our broker rejects new refunds.',
     },
     {
       id: 'skipped-by-a-crash',

@@ -55,7 +55,7 @@ export default {
         without: { row: 'last' },
       },
       {
-        quote: 'But it makes no consumer faster: the lag grows, here until our broker rejects new refunds',
+        quote: 'But it makes no consumer faster: both lags grow, until our broker rejects new refunds',
         row: 'transaction',
         meter: rejected,
         is: [29, 46],

@@ -20,11 +20,11 @@ const MAX_POINTER_X = 316;
 
 const getDisk = ({ view }: SceneRun, role: string) => getNodeDisk<EndlessDisk>(getRoleNodes(view, role)[0]);
 
-/** Returns the first offset in sight. The window has the committed offset in its middle, unless that hides the latest payment. */
+/** Returns the first offset in sight. The committed offset is in the middle, unless that hides the latest payment. */
 function getFirstOffset({ settled }: RefundFacts, run: SceneRun): number {
   const { committed = 0 } = getDisk(run, 'broker');
   const latest = settled.at(-1)?.offset ?? 0;
-  return Math.max(0, Math.min(committed - COLUMN_COUNT / 2, latest), latest + 1 - COLUMN_COUNT);
+  return Math.max(0, Math.min(committed - COLUMN_COUNT / 2, latest), latest + 2 - COLUMN_COUNT);
 }
 
 const getColumn = ({ at }: SceneRun, node: string, column: number, dy = 0): Point =>
