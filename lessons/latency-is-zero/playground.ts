@@ -130,7 +130,7 @@ export default definePlayground({
         solution: [{ type: 'set', slider: 'loss', value: 30 }],
       },
       conclusion:
-        'A hedge gives a menu a second chance. But if a normal answer takes longer than the timer, every request goes out twice. Set the timer above the usual wait, and repeats stay rare.',
+        'A hedge gives a menu a second chance. But if a normal answer takes longer than the timer, every request goes out twice. Set the timer above the usual wait, and only unlucky requests repeat.',
     },
   ],
 });
