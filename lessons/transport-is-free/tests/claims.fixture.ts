@@ -5,8 +5,7 @@ const late = { type: 'count', status: 'unknown' } as const;
 const paid = { type: 'gauge', gauge: 'paid' } as const;
 
 export default {
-  // With rare polls, the other two stay late although nothing is broken.
-  safeRows: ['push'],
+  safeRows: ['poll', 'conditional', 'push'],
   steps: {
     'when-polling-is-cheaper': [
       {

@@ -91,13 +91,13 @@ export const tracking: RunningSystem<TrackingFacts, TrackingTag> = {
   gauges: { bill: { read: readBill }, paid: { isTotal: true, read: readPaid } },
   sliders: {
     // No rare poll keeps step with the reports, which would hide how late it can be.
+    // Rare polls make reports late, so a repair puts this slider back too.
     poll: {
       label: 'Poll every',
       min: 1,
       max: 7,
       step: 2,
       defaultValue: 1,
-      isSetting: true,
       format: (seconds) => `${seconds} s`,
       getCommands: (seconds) => [{ verb: 'set', param: 'pollIntervalUs', value: seconds * second }],
       describeLimit: describeWait,
