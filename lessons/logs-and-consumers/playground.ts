@@ -12,8 +12,7 @@ const lag = { type: 'gauge', gauge: 'lag', label: 'refunds of lag', singular: 'r
 
 export default definePlayground({
   system: refunds,
-  intro:
-    'A broker’s log gets one refund per second, and one consumer, the owner, pays them in batches.',
+  intro: 'A broker’s log gets one refund per second, and one consumer, the owner, pays them in batches.',
   rows: [
     {
       id: 'first',

@@ -27,8 +27,8 @@ export default {
       },
     ],
     'the-lost-delete': [
-      { quote: 'About as many', row: 'heartbeats', meter: extra, is: [28, 52], without: { script: [] } },
-      { quote: 'both shops print about as many extra books', row: 'timeout', meter: extra, is: [28, 52] },
+      { quote: 'About as many', row: 'heartbeats', meter: extra, is: [28, 55], without: { script: [] } },
+      { quote: 'both shops print about as many extra books', row: 'timeout', meter: extra, is: [28, 55] },
     ],
     'only-with-key': [
       {

@@ -59,7 +59,13 @@ export default {
         is: [100, 100],
         without: { params: { hedgeUs: 250_000 } },
       },
-      { quote: 'only unlucky requests repeat', script: [set('loss', 5)], row: 'hedged', meter: repeats, is: [4, 16] },
+      {
+        quote: 'only unlucky requests repeat',
+        script: [set('loss', 5)],
+        row: 'hedged',
+        meter: repeats,
+        is: [4, 16],
+      },
     ],
   },
 } satisfies LessonClaims;
