@@ -74,7 +74,7 @@ export default definePlayground({
     {
       id: 'repair-a-lost-push',
       rows: ['poll', 'push'],
-      meters: [late, paid],
+      meters: [paid],
       controls: [{ type: 'links' }],
       text: 'Make a push get lost, and still get that same report to Nora, before the next one replaces it.',
       hint: 'Cut the link to Nora. As soon as the tracker has a new report, heal the link.',
