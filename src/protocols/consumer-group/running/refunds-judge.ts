@@ -1,7 +1,6 @@
 /** Follows each refund to its payments. It is wrong once it has two, or once no consumer can still pay it. */
 
-import { asMessage } from '#/engine/contracts/selectors';
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { Entry, EntryOf, Micros } from '#/engine/sim';
 import { second } from '#/engine/units';
@@ -9,22 +8,16 @@ import type { Assignment, GroupMessages, GroupParams, Refund } from '../types';
 import {
   type Batch,
   explainRefund,
-  type Flight,
-  findAbandonedBatch,
   type RefundState,
   type TrackedRefund,
   type Write,
 } from './explain-refund';
 
-/**
- * `skipped-by-drop`: it was skipped because its payment was dropped.
- * `healed-zombie`: its repeated payment came from a replaced consumer, whose earlier try had hit a cut link.
- * `recovered`: it has one payment, after another was dropped, or from a consumer that crashed meanwhile.
- */
-export type RefundTag = Status | 'skipped-by-drop' | 'healed-zombie' | 'recovered';
+/** `last-before-crash`: the last refund of a batch, whose consumer crashed while the payment was on its way. */
+export type RefundTag = Status | 'last-before-crash';
 
 export interface RefundFacts {
-  /** The refunds with the latest payments or skips, by offset. */
+  /** The refunds with the latest payments or skips. The latest is last. */
   readonly settled: readonly { readonly offset: number; readonly paymentCount: number }[];
   readonly skippedCount: number;
   /** Payments for a refund that already had one. */
@@ -41,33 +34,29 @@ const STATUSES: Readonly<Record<RefundState, Status>> = {
 };
 /** An unpaid refund is reported as waiting from this age on. */
 const LATE_US = 4 * second;
-const SETTLED_COUNT = 4;
+/** Enough for the columns of the stage, also while two consumers pay different batches. */
+const SETTLED_COUNT = 24;
 
-function listTags(refund: TrackedRefund, state: RefundState): RefundTag[] {
-  const { droppedWrite, payments } = refund;
-  const tags: RefundTag[] = [STATUSES[state]];
-  if (state === 'paid' && (droppedWrite || payments[0]?.batch.crashedAt)) tags.push('recovered');
-  if (droppedWrite?.end?.type !== 'dropped') return tags;
-  if (state === 'skipped') tags.push('skipped-by-drop');
-  const { batch, end } = droppedWrite;
-  if (end.reason === 'cut' && batch === findAbandonedBatch(refund) && batch === payments[1]?.batch)
-    tags.push('healed-zombie');
-  return tags;
+const listOffsets = ({ message }: Batch) =>
+  (message.sent.body as GroupMessages['batch']).refunds.map(({ offset }) => offset);
+
+const isWrite = (message: LoggedMessage<Batch | undefined> | undefined): message is Write =>
+  message?.sent.kind === 'write' && message.subject !== undefined;
+
+function listTags({ offset, payments: [payment] }: TrackedRefund, state: RefundState): RefundTag[] {
+  const batch = payment?.subject;
+  const isLast = state === 'paid' && batch?.crashedAt !== undefined && listOffsets(batch).at(-1) === offset;
+  return isLast ? ['right', 'last-before-crash'] : [STATUSES[state]];
 }
-
-const listOffsets = ({ sent }: Batch) =>
-  (sent.body as GroupMessages['batch']).refunds.map(({ offset }) => offset);
 
 export function createRefundsJudge(
   { pollTimeoutUs }: GroupParams,
   report: (outcome: Outcome<RefundTag>) => void,
 ): RunningJudge<RefundFacts> {
   const refunds = new Map<number, TrackedRefund>();
-  const flights = new Map<string, Flight | Write>();
   /** The batch that each consumer got last, until it polls again. */
   const batches = new Map<string, Batch>();
-  /** The message whose arrival is being handled. */
-  let delivered: Flight | Write | undefined;
+  const ledger = new Ledger(({ from }) => batches.get(from), ['written']);
   let invoked: EntryOf<'invoked'> | undefined;
   let owner: string | null = null;
   let settled: readonly TrackedRefund[] = [];
@@ -76,10 +65,10 @@ export function createRefundsJudge(
   let skippedCount = 0;
   let extraCount = 0;
 
-  const findRefund = ({ sent }: Flight) => refunds.get((sent.body as GroupMessages['write']).refund.offset);
+  const findRefund = ({ sent }: Write) => refunds.get((sent.body as GroupMessages['write']).refund.offset);
 
   function show(refund: TrackedRefund): void {
-    if (!settled.includes(refund)) settled = [...settled.slice(1 - SETTLED_COUNT), refund];
+    settled = [...settled.filter((other) => other !== refund).slice(1 - SETTLED_COUNT), refund];
   }
 
   function judge(refund: TrackedRefund, state: RefundState, endUs: Micros): void {
@@ -122,23 +111,16 @@ export function createRefundsJudge(
     }
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
-    const { kind } = asMessage<GroupMessages>(sent);
-    const batch = batches.get(sent.from);
-    let flight: Flight = { sent };
-    if (kind === 'poll') batches.delete(sent.from);
-    else if (kind === 'batch') batches.set(sent.to, flight);
-    else if (kind === 'commit' && batch) batch.commit = flight;
-    else if (kind === 'written' && delivered && 'batch' in delivered) {
-      delivered.reply = flight;
-      onPaid(delivered, sent.at);
-    } else if (kind === 'write' && batch) {
-      const write: Write = { sent, batch };
-      const refund = findRefund(write);
-      if (refund) refund.lastWrite = write;
-      flight = write;
+  function onSent(message: LoggedMessage<Batch | undefined>): void {
+    const { sent, subject: batch, trigger } = message;
+    if (sent.kind === 'poll') batches.delete(sent.from);
+    else if (sent.kind === 'batch') batches.set(sent.to, { message });
+    else if (sent.kind === 'commit' && batch) batch.commit = message;
+    else if (isWrite(trigger)) onPaid(trigger, sent.at);
+    else if (isWrite(message)) {
+      const refund = findRefund(message);
+      if (refund) refund.lastWrite = message;
     }
-    flights.set(getMessageKey(sent), flight);
   }
 
   function onPaid(write: Write, at: Micros): void {
@@ -150,16 +132,11 @@ export function createRefundsJudge(
     judge(refund, refund.paymentCount > 1 ? 'repeated' : 'paid', at);
   }
 
-  function onEnded(end: EntryOf<'delivered' | 'dropped'>): void {
-    const flight = flights.get(getMessageKey(end));
-    if (!flight) return;
-    flights.delete(getMessageKey(end));
-    flight.end = end;
-    delivered = flight;
-    const refund = 'batch' in flight && findRefund(flight);
-    if (!refund || end.type === 'delivered') return;
-    refund.droppedWrite = flight;
-    if (refund.paymentCount === 0) judge(refund, refund.committedIn ? 'skipped' : 'waiting', end.at);
+  function onDropped(write: Write, at: Micros): void {
+    const refund = findRefund(write);
+    if (!refund) return;
+    refund.droppedWrite = write;
+    if (refund.paymentCount === 0) judge(refund, refund.committedIn ? 'skipped' : 'waiting', at);
   }
 
   function onPersisted({ key, value, at }: EntryOf<'persisted'>): void {
@@ -182,9 +159,10 @@ export function createRefundsJudge(
 
   return {
     onEntry(entry: Entry) {
-      if (entry.type === 'invoked') onInvoked(entry);
-      else if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onEnded(entry);
+      const message = ledger.read(entry);
+      if (message && !message.end) onSent(message);
+      else if (entry.type === 'dropped' && isWrite(message)) onDropped(message, entry.at);
+      else if (entry.type === 'invoked') onInvoked(entry);
       else if (entry.type === 'persisted') onPersisted(entry);
       else if (entry.type === 'completed' && entry.outcome === 'failed' && invoked)
         judge({ invoked, offset: logEnd, payments: [], paymentCount: 0 }, 'rejected', entry.at);
@@ -195,9 +173,7 @@ export function createRefundsJudge(
       }
     },
     getFacts: () => ({
-      settled: settled
-        .map(({ offset, paymentCount }) => ({ offset, paymentCount }))
-        .sort((a, b) => a.offset - b.offset),
+      settled: settled.map(({ offset, paymentCount }) => ({ offset, paymentCount })),
       skippedCount,
       extraCount,
       lag: logEnd - committed,

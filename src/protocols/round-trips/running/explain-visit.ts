@@ -1,5 +1,6 @@
 /** Says where the time of a menu went, or which of its messages failed. */
 
+import { describeLoss, type LoggedMessage, listEntries } from '#/engine/running/ledger';
 import type { Explanation } from '#/engine/running/running-system';
 import type { EntryOf, Micros } from '#/engine/sim';
 import { ms } from '#/engine/units';
@@ -7,16 +8,11 @@ import type { MenuParams } from '../roles';
 import { formatLoadTime, SLOW_THRESHOLD_MS } from '../spec';
 import { HEDGE_US } from './roles';
 
-export interface Flight {
-  readonly sent: EntryOf<'sent'>;
-  end?: EntryOf<'delivered' | 'dropped'>;
-}
-
 /** A request, and its answer. */
 export interface Trip {
   readonly firstDish: number;
-  readonly request: Flight;
-  answer?: Flight;
+  readonly request: LoggedMessage;
+  answer?: LoggedMessage;
   /** When the server crashed while it worked on the request. */
   crashUs?: Micros;
 }
@@ -38,7 +34,7 @@ export interface VisitResult {
   readonly isRescued: boolean;
 }
 
-export const toMs = (us: Micros): number => Math.round(us / ms);
+const toMs = (us: Micros): number => Math.round(us / ms);
 export const formatWait = (us: Micros): string => formatLoadTime(toMs(us));
 export const isSlow = ({ waitUs }: VisitResult): boolean => toMs(waitUs) > SLOW_THRESHOLD_MS;
 export const isAnswered = ({ answer }: Trip): boolean => answer?.end?.type === 'delivered';
@@ -46,11 +42,10 @@ export const isHedged = ({ trips }: Visit): boolean => trips[1]?.firstDish === 1
 
 function describeFailure({ request, answer, crashUs }: Trip, name: string): string | null {
   if (crashUs !== undefined) return `The server crashed while it worked on the ${name}.`;
-  const { end } = answer ?? request;
-  if (end?.type !== 'dropped') return null;
+  const message = answer ?? request;
+  if (message.end?.type !== 'dropped') return null;
   const subject = answer ? `The answer to the ${name}` : `The ${name}`;
-  if (end.reason === 'receiver down') return `${subject} found the server down.`;
-  return `${subject} ${end.reason === 'cut' ? 'hit the cut link' : 'got lost'}.`;
+  return `${subject} ${describeLoss(message) ?? 'found the server down'}.`;
 }
 
 function describeVisit(visit: Visit, result: VisitResult, strategy: MenuParams['strategy']): string {
@@ -63,7 +58,7 @@ function describeVisit(visit: Visit, result: VisitResult, strategy: MenuParams['
   const hedge = `After ${formatWait(HEDGE_US)}, the phone asked again`;
   if (!isLoaded) {
     if (isHedged(visit)) return `${failures.join(' ')} The phone asks only twice.`;
-    if (failures[0]) return `${failures[0]} This phone never asks again, so the menu stayed incomplete.`;
+    if (failures[0]) return `${failures[0]} Our phone never resends it, so the menu stayed incomplete.`;
     const count = trips.filter(isAnswered).length;
     return `Nora gave up after ${formatWait(waitUs)}. Only ${count} of ${dishCount} round trips in a row fitted into that time.`;
   }
@@ -98,8 +93,6 @@ export function explainVisit(
   return () => ({
     text,
     marks,
-    entries: visit.trips
-      .flatMap(({ request, answer }) => [request.sent, request.end, answer?.sent, answer?.end])
-      .filter((entry) => entry !== undefined),
+    entries: listEntries(visit.trips.flatMap(({ request, answer }) => [request, answer])),
   });
 }

@@ -1,5 +1,6 @@
 /** Judges the oven's feed once per second: how old Sam's picture is, and whether the buffer keeps the new one. */
 
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { EntryOf, Micros, Params } from '#/engine/sim';
 import { second } from '#/engine/units';
@@ -16,15 +17,15 @@ import {
   TOO_OLD_US,
 } from './explain-feed';
 
-/** A picture counts as small up to this size, and its time in the buffer or on the link as long from this time on. */
-const SMALL_BYTES = 75_000;
+/** A picture's time in the buffer or on the link counts as long from this time on. */
 const LONG_WAIT_US = 5 * second;
 
 /**
- * Of what Sam sees. `queued`: too old, after a long wait in the buffer. `small`: also small. `slow-to-send`: too old,
- * after a long time on the link, which has lost nothing since. `skipped`: recent, and the picture before it was dropped.
+ * Of what Sam sees. `queued`: too old, after a long wait in the buffer. `standing`: also exactly as big as the link
+ * carries per second. `slow-to-send`: too old, after a long time on the link, which has lost nothing since. `skipped`:
+ * recent, and the picture before it was dropped.
  */
-export type FeedTag = Status | 'queued' | 'small' | 'slow-to-send' | 'skipped';
+export type FeedTag = Status | 'queued' | 'standing' | 'slow-to-send' | 'skipped';
 
 export interface FeedFacts {
   readonly takenNumber: number;
@@ -33,7 +34,6 @@ export interface FeedFacts {
   readonly shownNumber: number | null;
   /** Its age, when Sam last looked. */
   readonly ageUs: Micros | null;
-  readonly droppedCount: number;
 }
 
 export function createFeedJudge(
@@ -42,8 +42,9 @@ export function createFeedJudge(
 ): RunningJudge<FeedFacts> {
   /** The pictures in the buffer or on the link, by number. */
   const pictures = new Map<number, Picture>();
-  /** Those on the link, by their count there. */
-  const underWay = new Map<number, Picture>();
+  const ledger = new Ledger(
+    ({ body }) => pictures.get((body as unknown as Update).sequenceNumber) as Picture,
+  );
   /** The pictures that have replaced another. */
   const replacements = new WeakSet<Picture>();
   let invoked: EntryOf<'invoked'>;
@@ -56,7 +57,6 @@ export function createFeedJudge(
     bufferedCount: 0,
     shownNumber: null,
     ageUs: null,
-    droppedCount: 0,
   };
 
   function listViewTags(picture: Picture, ageUs: Micros): [Status, ...FeedTag[]] {
@@ -64,7 +64,7 @@ export function createFeedJudge(
     const tags: [Status, ...FeedTag[]] = ['wrong'];
     const isQueued = getBufferedUs(picture) >= LONG_WAIT_US;
     if (isQueued) tags.push('queued');
-    if (isQueued && picture.bytes <= SMALL_BYTES) tags.push('small');
+    if (isQueued && picture.sendingUs === second) tags.push('standing');
     if (!lost && getTravelUs(picture) >= LONG_WAIT_US) tags.push('slow-to-send');
     return tags;
   }
@@ -75,7 +75,7 @@ export function createFeedJudge(
     const view = { id: `view at ${op}`, node: 'tablet', startUs: at, endUs: at };
     if (shown && ageUs !== null) {
       const tags = listViewTags(shown, ageUs);
-      const [next = null] = underWay.values();
+      const next = ledger.listUnderWay()[0]?.subject ?? null;
       report({ status: tags[0], listTags: () => tags, explain: explainView(shown, lost, next, at), ...view });
     } else {
       const explanation = explainBlank(isTabletDown, lost, at);
@@ -96,8 +96,7 @@ export function createFeedJudge(
     pictures.set(picture.number, picture);
     const dropped = pictures.get(droppedNumber ?? 0);
     const bufferedCount = facts.bufferedCount + Number(!dropped);
-    const droppedCount = facts.droppedCount + Number(Boolean(dropped));
-    facts = { ...facts, takenNumber: picture.number, bufferedCount, droppedCount };
+    facts = { ...facts, takenNumber: picture.number, bufferedCount };
     if (dropped !== picture)
       reportPicture(picture, 'right', explainAdmission(picture, sending ? bufferedCount : 0));
     if (!dropped) return;
@@ -106,19 +105,15 @@ export function createFeedJudge(
     reportPicture(dropped, 'error', explainDrop(dropped, picture, sending, Number(params.bufferSize)));
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
-    sending = pictures.get((sent.body as unknown as Update).sequenceNumber) as Picture;
-    sending.sent = sent;
-    underWay.set(sent.nth, sending);
+  function onSent(message: LoggedMessage<Picture>): void {
+    sending = message.subject;
+    sending.message = message;
     facts = { ...facts, bufferedCount: facts.bufferedCount - 1 };
   }
 
-  function onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {
-    const picture = underWay.get(end.nth) as Picture;
-    underWay.delete(end.nth);
+  function onMessageEnd({ subject: picture, end }: LoggedMessage<Picture>): void {
     pictures.delete(picture.number);
-    picture.end = end;
-    if (end.type === 'dropped') lost = picture;
+    if (end?.type === 'dropped') lost = picture;
     else show(picture);
   }
 
@@ -130,8 +125,10 @@ export function createFeedJudge(
 
   return {
     onEntry(entry) {
-      if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onMessageEnd(entry);
+      const message = ledger.read(entry);
+      if (message?.end) onMessageEnd(message);
+      else if (message) onSent(message);
+      else if (entry.type === 'timer set' && sending) sending.sendingUs = entry.delayUs;
       else if (entry.type === 'timer fired') sending = null;
       else if (entry.type === 'completed') onTaken(entry.observation.value as Admission);
       else if (entry.type === 'invoked') {

@@ -1,25 +1,21 @@
 /** Judges each of the courier's reports: when Nora saw it, and how often the tracker sent it. */
 
-import { getMessageKey } from '#/engine/running/message-key';
+import { Ledger, type LoggedMessage } from '#/engine/running/ledger';
 import type { Outcome, RunningJudge, Status } from '#/engine/running/running-system';
 import type { EntryOf, Micros } from '#/engine/sim';
 import { second } from '#/engine/units';
 import { NOT_MODIFIED_BYTES } from '../../roles';
 import { MAX_DELAY_US } from '../../spec';
 import type { Update } from '../../types';
-import { explainReport, type Flight, PAGE_BYTES, type Report } from './explain-report';
+import { explainReport, PAGE_BYTES, type Report } from './explain-report';
 
-/** The bill and the longest wait are of this much time, in which the courier’s intervals fit evenly. */
+/** The bill is of this much time, in which the courier’s intervals fit evenly. */
 export const BILLED_US = 12 * second;
 /** At least as many as a strip shows. */
 const KEPT_REPORTS = 18;
-const RUN_OF_PAGES = 3;
 
-/**
- * `repeated`: three pages with it have arrived. `only-pages`: see `endsRunOfPages`. `ignored`: a page with it came
- * after a newer one.
- */
-export type TrackingTag = Status | 'repeated' | 'only-pages' | 'ignored';
+/** `repeated`: three pages with it have arrived. `repaired`: its push was dropped, and then a poll fetched it. */
+export type TrackingTag = Status | 'repeated' | 'repaired';
 
 export interface Charge {
   readonly atUs: Micros;
@@ -32,30 +28,27 @@ export interface TrackingFacts {
   /** The newest report at each node, or 0. */
   readonly numbers: { readonly courier: number; readonly tracker: number; readonly phone: number };
   readonly charges: readonly Charge[];
-  /** For the latest reports, and those that Nora lacks. `endUs` is null while Nora waits. */
-  readonly waits: readonly { readonly startUs: Micros; readonly endUs: Micros | null }[];
+  /** All that the tracker has sent. */
+  readonly sentBytes: number;
 }
 
 const getNumber = ({ body }: EntryOf<'sent'>) => (body as unknown as Update | null)?.sequenceNumber ?? 0;
 
+const isRepaired = ({ number, pages: [first], arrival }: Report) =>
+  first?.sent.kind === 'change' && first.end?.type === 'dropped' && arrival?.number === number;
+
 export function createTrackingJudge(
   report: (outcome: Outcome<TrackingTag>) => void,
 ): RunningJudge<TrackingFacts> {
-  const underWay = new Map<string, Flight>();
+  const ledger = new Ledger(getNumber, ['answer']);
   let reports: Report[] = [];
-  let latestPoll: Flight | undefined;
-  let pageCount = 0;
   let sentNumber = 0;
-  let facts: TrackingFacts = { numbers: { courier: 0, tracker: 0, phone: 0 }, charges: [], waits: [] };
+  let facts: TrackingFacts = { numbers: { courier: 0, tracker: 0, phone: 0 }, charges: [], sentBytes: 0 };
 
   const findReport = (number: number) => reports.find((other) => other.number === number);
 
   function setNumber(node: keyof TrackingFacts['numbers'], number: number): void {
-    const waits = reports.map(({ invoked, arrival }) => ({
-      startUs: invoked.at,
-      endUs: arrival?.atUs ?? null,
-    }));
-    facts = { ...facts, waits, numbers: { ...facts.numbers, [node]: number } };
+    facts = { ...facts, numbers: { ...facts.numbers, [node]: number } };
   }
 
   /** Reports it again after each change, once Nora has it or it is overdue. */
@@ -65,8 +58,7 @@ export function createTrackingJudge(
     const status = item.isOverdue ? 'unknown' : 'right';
     const tags: TrackingTag[] = [status];
     if (item.pages.filter(({ end }) => end?.type === 'delivered').length >= 3) tags.push('repeated');
-    if (item.endsRunOfPages) tags.push('only-pages');
-    if (item.ignored) tags.push('ignored');
+    if (isRepaired(item)) tags.push('repaired');
     const endUs = Math.min(item.arrival?.atUs ?? Infinity, startUs + MAX_DELAY_US);
     report({
       id,
@@ -79,27 +71,25 @@ export function createTrackingJudge(
     });
   }
 
-  function onSent(sent: EntryOf<'sent'>): void {
-    const flight = { sent, poll: sent.kind === 'answer' ? latestPoll : undefined };
-    const item = findReport(getNumber(sent));
-    underWay.set(getMessageKey(sent), flight);
-    if (item && sent.kind === 'report') item.toTracker = flight;
+  function onSent(message: LoggedMessage<number>): void {
+    const { sent, subject: number } = message;
+    const item = findReport(number);
+    if (item && sent.kind === 'report') item.toTracker = message;
     if (sent.from !== 'tracker') return;
-    const isNews = getNumber(sent) > sentNumber;
+    const isNews = number > sentNumber;
     const charge = { atUs: sent.at, bytes: sent.body === null ? NOT_MODIFIED_BYTES : PAGE_BYTES, isNews };
     facts = {
       ...facts,
       charges: [...facts.charges.filter(({ atUs }) => atUs > sent.at - BILLED_US), charge],
+      sentBytes: facts.sentBytes + charge.bytes,
     };
-    sentNumber = Math.max(sentNumber, getNumber(sent));
-    pageCount = sent.body === null ? 0 : pageCount + 1;
-    item?.pages.push(flight);
-    if (item && pageCount >= Math.max(RUN_OF_PAGES, facts.charges.length)) item.endsRunOfPages = true;
+    sentNumber = Math.max(sentNumber, number);
+    item?.pages.push(message);
     publish(item);
   }
 
-  function onPage(page: Flight, atUs: Micros): void {
-    const number = getNumber(page.sent);
+  function onPage(page: LoggedMessage<number>, atUs: Micros): void {
+    const number = page.subject;
     const item = findReport(number);
     const shownNumber = facts.numbers.phone;
     if (item && number < shownNumber) item.ignored = { page, shownNumber, atUs };
@@ -111,30 +101,24 @@ export function createTrackingJudge(
     setNumber('phone', Math.max(number, shownNumber));
   }
 
-  function onMessageEnd(end: EntryOf<'delivered' | 'dropped'>): void {
-    const flight = underWay.get(getMessageKey(end)) as Flight;
-    underWay.delete(getMessageKey(end));
-    flight.end = end;
+  function onMessageEnd(message: LoggedMessage<number>, end: EntryOf<'delivered' | 'dropped'>): void {
     const stored = findReport(facts.numbers.tracker);
     if (end.kind === 'question') {
-      latestPoll = flight;
-      if (end.type === 'dropped' && stored?.pages.length === 0) stored.failedPoll ??= flight;
+      if (end.type === 'dropped' && stored?.pages.length === 0) stored.failedPoll ??= message;
       return;
     }
-    if (end.type === 'delivered' && end.to === 'phone') onPage(flight, end.at);
-    else if (end.type === 'delivered') setNumber('tracker', getNumber(flight.sent));
-    publish(findReport(getNumber(flight.sent)));
+    if (end.type === 'delivered' && end.to === 'phone') onPage(message, end.at);
+    else if (end.type === 'delivered') setNumber('tracker', message.subject);
+    publish(findReport(message.subject));
   }
 
   function onReported(invoked: EntryOf<'invoked'>): void {
     const number = facts.numbers.courier + 1;
-    const item = { invoked, number, pages: [], isOverdue: false, endsRunOfPages: false };
-    // An old report stays if it is, or can become, the first that Nora lacks, and while its wait counts.
+    const item = { invoked, number, pages: [], isOverdue: false };
+    // An old report stays if it is, or can become, the first that Nora lacks.
     const { phone, tracker } = facts.numbers;
     const isKept = (other: Report) =>
-      other.number > number - KEPT_REPORTS ||
-      [phone, tracker].includes(other.number - 1) ||
-      Number(other.arrival?.atUs) > invoked.at - BILLED_US;
+      other.number > number - KEPT_REPORTS || [phone, tracker].includes(other.number - 1);
     reports = [...reports.filter(isKept), item];
     setNumber('courier', number);
   }
@@ -148,8 +132,9 @@ export function createTrackingJudge(
 
   return {
     onEntry(entry) {
-      if (entry.type === 'sent') onSent(entry);
-      else if (entry.type === 'delivered' || entry.type === 'dropped') onMessageEnd(entry);
+      const message = ledger.read(entry);
+      if (message?.end) onMessageEnd(message, message.end);
+      else if (message) onSent(message);
       else if (entry.type === 'invoked') onReported(entry);
       else if (entry.type === 'timer fired' && entry.node === 'courier') onDeadline(entry.name);
     },

@@ -1,11 +1,19 @@
 import { cross, max, range, sum } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { listFinalOutcomes, playRandomly } from '#/engine/running/random-play.fixture';
-import { type Claim, checkClaims, parseMs, traceMessages } from '#/engine/running/trace-oracle.fixture';
+import {
+  checkOutcomes,
+  cut,
+  playRuns,
+  playScript,
+  REPAIR,
+  replayRun,
+  set,
+} from '#/engine/running/conformance.fixture';
+import { listFinalOutcomes } from '#/engine/running/random-play.fixture';
+import { type Claim, parseMs, traceMessages } from '#/engine/running/trace-oracle.fixture';
 import type { Entry } from '#/engine/sim';
 import { second } from '#/engine/units';
 import { billSpec, isOverdue, measureBill } from '../../spec';
-import { createReplay, FATES, play, set } from '../replay.fixture';
 import { tracking as system } from './tracking';
 import type { TrackingFacts } from './tracking-judge';
 
@@ -14,22 +22,17 @@ const DESIGNS = [
   { params: { hasConditionalPolls: true } },
   { params: { hasConditionalPolls: true, delivery: 'both' } },
 ];
+const FATES: Readonly<Record<string, string>> = {
+  'got lost': 'lost',
+  'hit the cut link': 'cut',
+  found: 'receiver down',
+};
 
-const runs = [
-  ...range(20).map((seed) => playRandomly(system, DESIGNS, seed)),
-  // Random play seldom keeps rare polls or a cut for long.
-  play(system, DESIGNS, [
-    set('reports', 2),
-    3,
-    { type: 'cut', link: 'tracker-phone' },
-    24,
-    { type: 'repair' },
-    6,
-  ]),
-  play(system, DESIGNS, [set('poll', 5), 18, set('reports', 2), 9]),
-].flatMap(({ runs: recorded }) =>
-  recorded.map((run, row) => ({ ...run, params: DESIGNS[row]?.params ?? {} })),
-);
+// Random play seldom keeps rare polls or a cut for long.
+const runs = playRuns(system, DESIGNS, 20, [
+  [set('reports', 2), 3, cut('tracker-phone'), 24, REPAIR, 6],
+  [set('poll', 5), 18, set('reports', 2), 9],
+]);
 
 const expectUs = (text: string, us: number) =>
   expect(Math.abs(parseMs(text) - us / 1000)).toBeLessThanOrEqual(us < 999_500 ? 0.5 : 50);
@@ -54,11 +57,6 @@ function readTracking(trace: readonly Entry[], id: string, nowUs: number) {
   const pages = replies.filter((page) => page.number === number);
   const getShownBefore = (page: (typeof replies)[number]) =>
     max(arrived.slice(0, Math.max(0, arrived.indexOf(page))), (other) => other.number) ?? 0;
-  const endsRunOfPages = (page: (typeof replies)[number]) => {
-    const index = replies.indexOf(page);
-    const last304 = replies.slice(0, index).findLastIndex(({ sent }) => sent.kind === 'not modified');
-    return index - last304 >= 3 && (replies[last304]?.sent.at ?? -Infinity) <= page.sent.at - 12 * second;
-  };
   const claims: Claim[] = [
     [
       /After 5 s, Nora hasn’t got #(\d+)/,
@@ -122,21 +120,20 @@ function readTracking(trace: readonly Entry[], id: string, nowUs: number) {
     right: getWaitUs(report) <= 5 * second,
     unknown: getWaitUs(report) > 5 * second,
     repeated: pages.filter(({ fate }) => fate === 'delivered').length >= 3,
-    'only-pages': pages.some(endsRunOfPages),
-    ignored: pages.some((page) => getShownBefore(page) > number),
+    repaired:
+      arrival?.number === number &&
+      arrival.sent.kind === 'answer' &&
+      pages.some(({ sent, end }) => sent.kind === 'change' && end?.type === 'dropped'),
   };
   const billed = replies.filter(({ sent }) => sent.at > nowUs - 12 * second);
-  const bill = sum(billed, ({ sent }) => (sent.kind === 'not modified' ? 0.045 : 1.8));
-  const awaited = reports.filter(
-    (other) => (findArrival(other.number)?.end?.at ?? nowUs) > nowUs - 12 * second,
-  );
-  return { claims, tags, bill, waitUs: Number(max(awaited, getWaitUs)) };
+  const getCost = ({ sent }: (typeof replies)[number]) => (sent.kind === 'not modified' ? 0.045 : 1.8);
+  return { claims, tags, bill: sum(billed, getCost), paid: sum(replies, getCost), waitUs: getWaitUs(report) };
 }
 
 describe('the judge of the courier’s reports', () => {
   it('finds exactly the late reports and the charges that the spec finds in the whole history', () => {
     for (const run of runs) {
-      const snapshot = createReplay(system, billSpec, run.params, run.trace)(Number(run.trace.at(-1)?.event));
+      const snapshot = replayRun(system, billSpec, run);
       const { reports } = measureBill(snapshot);
       const outcomes = listFinalOutcomes(run);
       const listIds = (status: string) =>
@@ -156,28 +153,21 @@ describe('the judge of the courier’s reports', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
-    const seen = new Set<string>();
-    const known = new Set<string>();
-    for (const run of runs)
-      for (const [outcome, text] of run.outcomes) {
-        const { view, facts } = outcome.moment;
-        const trace = run.trace.filter(({ event }) => event <= view.index);
-        const { claims, tags, bill, waitUs } = readTracking(trace, outcome.id, view.at);
-        expect(outcome.listTags()).toEqual(Object.entries(tags).flatMap(([tag, is]) => (is ? tag : [])));
-        checkClaims(text, claims, seen);
-        const read = (id: string) => Number(system.gauges[id]?.read(facts as TrackingFacts, view.at).value);
-        expect(Math.abs(read('bill') - bill)).toBeLessThan(0.0051);
-        expect(Math.abs(read('wait') - waitUs / second)).toBeLessThan(0.051);
-        for (const tag of outcome.listTags()) seen.add(tag);
-        for (const name of [...Object.keys(tags), ...claims.map(([{ source }]) => source)]) known.add(name);
-      }
-    expect([...known].filter((name) => !seen.has(name))).toEqual([]);
+    checkOutcomes(runs, ['right', 'unknown', 'repeated', 'repaired'], (run) => (outcome) => {
+      const { view, facts } = outcome.moment;
+      const trace = run.trace.filter(({ event }) => event <= view.index);
+      const { claims, tags, bill, paid } = readTracking(trace, outcome.id, view.at);
+      const read = (id: string) => Number(system.gauges[id]?.read(facts as TrackingFacts, view.at).value);
+      expect(Math.abs(read('bill') - bill)).toBeLessThan(0.0051);
+      expect(Math.abs(read('paid') - paid)).toBeLessThan(0.0051);
+      return { claims, tags: Object.entries(tags).flatMap(([tag, is]) => (is ? tag : [])) };
+    });
   });
 });
 
 it('states a limit that no polled report exceeds', () => {
   for (const [poll, delay] of cross(range(1, 8, 2), range(400, 2001, 800))) {
-    const { session, runs: recorded } = play(system, DESIGNS.slice(0, 1), [
+    const { session, runs: recorded } = playScript(system, DESIGNS.slice(0, 1), [
       set('poll', poll),
       set('delay', delay),
       20,
@@ -185,21 +175,9 @@ it('states a limit that no polled report exceeds', () => {
     const { text = '', isCrossed } = system.sliders.poll?.describeLimit?.(session.settings.values) ?? {};
     const limitMs = parseMs(/up to (\S+ s)/.exec(text)?.[1] ?? '');
     expect(isCrossed).toBe(limitMs > 5000);
-    const outcomes = recorded.flatMap(listFinalOutcomes).filter(({ startUs }) => startUs > 6 * second);
-    for (const { moment } of outcomes.slice(3))
-      expect(
-        1000 * Number(system.gauges.wait?.read(moment.facts as TrackingFacts, moment.view.at).value),
-      ).toBeLessThanOrEqual(limitMs);
+    for (const run of recorded)
+      for (const { id, startUs } of listFinalOutcomes(run))
+        if (startUs > 6 * second)
+          expect(readTracking(run.trace, id, session.nowUs).waitUs / 1000).toBeLessThanOrEqual(limitMs);
   }
-});
-
-it('bills “Poll + 304” as much as “Poll” once it has sent only pages', () => {
-  const { runs: recorded } = play(system, DESIGNS, [9, set('reports', 2), set('poll', 3), 12]);
-  const [plain = [], conditional = []] = recorded.map(listFinalOutcomes);
-  const first = conditional.find((outcome) => outcome.listTags().includes('only-pages'));
-  const bills = [first, plain.find(({ id }) => id === first?.id)].map((outcome) => {
-    const { facts, view } = outcome?.moment ?? expect.unreachable();
-    return system.gauges.bill?.read(facts as TrackingFacts, view.at).value;
-  });
-  expect(bills).toEqual([7.2, 7.2]);
 });
