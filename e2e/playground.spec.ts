@@ -119,14 +119,14 @@ test.describe('on a phone', () => {
 
   for (const slug of slugs)
     test(`the playground of ${slug} follows a finger, and shows its parts together`, async ({ page }) => {
-      const panel = await open(page, `learn/${slug}/?playground=step:2#sandbox`);
+      const panel = await open(page, `learn/${slug}/#sandbox`);
       const getStageHeight = async () => (await getByPart(panel, 'stage').boundingBox())?.height;
       const stageHeight = await getStageHeight();
+      await button(panel, 'Free play').tap();
       const slider = panel.getByRole('slider').first();
       const before = await slider.inputValue();
       await touch(slider, 0.15, { x: 60, y: 0 });
       await expect(slider).not.toHaveValue(before);
-      await button(panel, 'Free play').tap();
       await getByPart(page, 'playground-box').evaluate((box) => box.scrollIntoView({ behavior: 'instant' }));
       await expectInSight(panel);
       await getByPart(panel, 'strip').first().tap();
@@ -214,6 +214,7 @@ test('a playground works offline once its lesson was opened, also its curves', a
   await server.close();
   monitor.allow(/ERR_CONNECTION_REFUSED|ERR_FAILED/, 'lesson pages and the worker try the network first');
   await page.reload();
+  await button(panel, 'Free play').click();
   await panel
     .getByRole('button', { name: /^Crash / })
     .first()
@@ -239,8 +240,10 @@ test('the header’s Playground switches systems from its title, and leads to th
     .getByRole('navigation', { name: 'Systems' })
     .getByRole('link', { name: /PACELC/ })
     .click();
-  await expect(panel.getByRole('slider', { name: 'Your W' })).toBeVisible();
+  await expect(title).toContainText('PACELC');
   await expect(title).toBeFocused();
+  await button(panel, 'Free play').click();
+  await expect(panel.getByRole('slider', { name: 'Your W' })).toBeVisible();
   await button(panel, 'More').click();
   const opening = page.context().waitForEvent('page');
   await page.getByRole('menuitem', { name: /in the Lab/ }).click();

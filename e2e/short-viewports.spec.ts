@@ -4,18 +4,20 @@ import { revealQuiz } from './support/lesson-puzzles';
 import { getPinnedHeights } from './support/pinned-heights';
 
 for (const slug of ['neither', 'raft'])
-  test(`${slug} pins only its header and its outline, and nothing in a low window`, async ({ page }) => {
+  test(`${slug} pins its header, its outline and a phone’s quiz dots, and nothing in a low window`, async ({
+    page,
+  }) => {
     await openLesson(page, slug);
-    for (const [width, height, maxPinnedPx] of [
-      [390, 664, 48],
-      [844, 390, 0],
-      [1366, 650, 48],
-      [1440, 900, 56],
+    for (const [width, height, count, maxPinnedPx] of [
+      [390, 664, 3, 48],
+      [844, 390, 0, 0],
+      [1366, 650, 2, 48],
+      [1440, 900, 2, 56],
     ] as const) {
       await page.setViewportSize({ width, height });
       await revealQuiz(page);
       const heights = await getPinnedHeights(page);
-      expect(heights, `${width} × ${height}`).toHaveLength(maxPinnedPx > 0 ? 2 : 0);
+      expect(heights, `${width} × ${height}`).toHaveLength(count);
       // The outline lies on top of the header, or in a wide window beside the text.
       const aboveText = width >= 1200 ? heights.slice(0, 1) : heights;
       expect(Math.max(0, ...aboveText), `${width} × ${height}`).toBeLessThanOrEqual(maxPinnedPx);

@@ -1,4 +1,4 @@
-/** Checks that a guided playground teaches nothing false. Each check returns its problems, as sentences for the author. */
+/** Checks that a playground teaches nothing false. Each check returns its problems, as sentences for the author. */
 
 import { cross, least, range } from 'd3-array';
 import { getLabels } from '#/engine/presentation/labels';
@@ -83,12 +83,23 @@ interface Experiment {
   readonly script: Script;
 }
 
+/** Without their owners, the other rows' sliders would set this row. */
+function keepRow(playground: Playground, row: Row): Playground {
+  const { system, rows } = playground;
+  const foreign = rows.flatMap(({ id, ownSliders = [] }) => (id === row.id ? [] : ownSliders));
+  const sliders = Object.entries(system.sliders).map(([id, slider]) => [
+    id,
+    foreign.includes(id) ? { ...slider, getCommands: () => [] } : slider,
+  ]);
+  return { ...playground, system: { ...system, sliders: Object.fromEntries(sliders) }, rows: [row] };
+}
+
 /** Each seed also starts at another moment, because many systems have no chance in them. */
 function read(playground: Playground, claim: Claim, { row, script }: Experiment, seed: number, factor = 1) {
   const meter = { ...claim.meter, label: claim.quote } as Meter;
   const [settling, gaps] = claim.isTotal ? [0, TOTAL_GAPS] : [SETTLING_GAPS, RUN_GAPS];
   const runs = measureRun(
-    { ...playground, rows: [row], meters: [meter] },
+    { ...keepRow(playground, row), meters: [meter] },
     [seed * GAPS_BETWEEN_STARTS, ...script, settling],
     factor * gaps,
     seed,
@@ -197,7 +208,7 @@ export function checkWords({ conclusion, guess }: Step, claims: readonly Claim[]
   ];
 }
 
-/** The solution works on 20 seeds. Harm is the first number, and no number merges unknown with failed. */
+/** The solution works on 20 seeds. Harm is the first number. */
 export function checkNumbers(whole: Playground, step: Step): string[] {
   const playground = narrowPlayground(whole, step);
   const sessions = SEEDS.map((seed) => solveStep(playground, step, seed, seed));
@@ -210,9 +221,6 @@ export function checkNumbers(whole: Playground, step: Step): string[] {
   const problems = {
     'Its solution fails with some seeds.': sessions.includes(null),
     [`“${first.label}” comes before the harm.`]: hidesHarm,
-    'A share of answered requests merges unknown with failed.': playground.meters.some(
-      ({ type }) => type === 'answered',
-    ),
   };
   return Object.entries(problems).flatMap(([text, isFound]) => (isFound ? text : []));
 }
@@ -272,7 +280,8 @@ function listMechanisms(system: RunningSystem, trace: readonly Entry[]): (keyof 
   const found = new Set<keyof typeof MECHANISMS>();
   for (const { sent, end } of messages) {
     const trigger = firsts.get(sent.event);
-    const key = `${sent.from} ${sent.to} ${sent.kind}`;
+    // Its strings name a message's subject. Its numbers may count the tries.
+    const key = [sent.from, sent.to, sent.kind, ...listStrings(sent.body)].join();
     if (trigger?.type === 'timer fired' && dropped.has(key)) found.add('resends');
     if (end?.type === 'dropped') dropped.add(key);
     if (trigger?.type !== 'delivered' || sent.to === trigger.from) continue;

@@ -34,12 +34,9 @@ it('finds a shop that serves most calls at first, and none in the long run', () 
   );
 });
 
-it('finds a bank whose right answers come before its harm, or whose errors are merged', () => {
+it('finds a bank whose right answers come before its harm', () => {
   const step = getStep(cap, 0);
   expect(checkNumbers(cap, { ...step, meters: [served] })).toEqual(['“served” comes before the harm.']);
-  expect(checkNumbers(cap, { ...step, meters: [...cap.meters, { type: 'answered', label: '' }] })).toEqual([
-    'A share of answered requests merges unknown with failed.',
-  ]);
 });
 
 it('finds a curve that hides the runs in which “1 vote wins” is wrecked', () => {

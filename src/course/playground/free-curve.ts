@@ -4,7 +4,7 @@ import { sort } from 'd3-array';
 import type { Slider, Status } from '#/engine/running/running-system';
 import type { Change, Settings } from '#/engine/running/session';
 import { FULL_SAMPLE, listStops, measurePoint, type Sample } from './long-run';
-import { type CurvePoint, isGuided, type Meter, type Playground } from './playground';
+import type { CurvePoint, Meter, Playground } from './playground';
 import { isCount } from './read-meter';
 
 /** It counts from the first moment, because a crash does its harm only once. */
@@ -12,7 +12,7 @@ export const FREE_SAMPLE: Sample = { ...FULL_SAMPLE, settlingGaps: 0 };
 const ROUGH_SAMPLE: Sample = { runCount: 1, gaps: 30, settlingGaps: 0 };
 const ROUGH_STOP_COUNT = 3;
 const TROUBLE: readonly Status[] = ['wrong', 'error', 'unknown', 'unsynced'];
-const RUINED: Meter = { type: 'ruined', label: 'runs stuck after a repair' };
+const RUINED: Meter = { type: 'ruined', label: 'runs stay down after a repair' };
 
 export interface CurveRequest {
   readonly slider: string;
@@ -27,17 +27,14 @@ export interface FreeCurve {
 
 /**
  * Lists harm, every other way to go wrong, the waits, and last the ruined runs. All counts are per 100 of all requests,
- * so that one axis serves them. Only a guided playground's gauges are all counts.
+ * so that one axis serves them.
  */
-export function listFreeMeters(playground: Playground): Meter[] {
-  const { system, meters } = playground;
-  const gauges = meters.filter(
-    (meter) => meter.type === 'gauge' && isGuided(playground) && isCount(system, meter),
-  );
+export function listFreeMeters({ system, meters }: Playground): Meter[] {
+  const gauges = meters.filter((meter) => meter.type === 'gauge' && isCount(system, meter));
   const counts = TROUBLE.flatMap((status): Meter[] => {
     const own = meters.find((meter) => meter.type === 'count' && meter.status === status && !meter.clients);
     const label = own?.label ?? system.statusNames[status];
-    return label === undefined || (status === 'wrong' && gauges.length > 0)
+    return label === undefined || (status === 'wrong' && !own && gauges.length > 0)
       ? []
       : [{ type: 'count', status, label }];
   });

@@ -37,12 +37,11 @@ it('doesn’t rank the design that fails slowest as the best', () => {
   const playground = getPlayground('cascading');
   const session = startSession(playground);
   session.apply({ type: 'set', slider: 'work', value: 180 });
-  const shares = range(60).map(() => {
+  const counts = range(60).map(() => {
     session.advance(session.nowUs + playground.system.gapUs / 2);
-    return readMeter({ type: 'answered', label: 'served' }, session).map(({ value }) => value);
+    return readMeter({ type: 'count', status: 'right', label: 'served' }, session).map(({ value }) => value);
   });
-  expect(shares.filter(([retries, budget]) => Number(retries) > Number(budget))).toEqual([]);
-  expect(shares.at(-1)).toEqual([0, 0, 0]);
+  expect(counts.filter(([retries, budget]) => Number(retries) > Number(budget))).toEqual([]);
 });
 
 it('reads only the steps that a playground has from a link', () =>
@@ -115,10 +114,7 @@ describe.each([...PLAYGROUNDS, ...LARGER])('the playground of %s', (_, playgroun
             if (meter.type === 'count') return count(recorded, row, meter, session.changedAtUs);
             const compared = listCompared(runs, session.nowUs, session.changedAtUs, meter.clients)[row] ?? [];
             const answered = compared.filter(({ status }) => ['right', 'unsynced', 'wrong'].includes(status));
-            const exact =
-              meter.type === 'wait'
-                ? mean(answered, ({ startUs, endUs }) => (endUs - startUs) / 1000)
-                : mean(compared, (outcome) => 100 * Number(answered.includes(outcome)));
+            const exact = mean(answered, ({ startUs, endUs }) => (endUs - startUs) / 1000);
             return exact === undefined ? null : Math.round(exact);
           });
           expect(readMeter(meter, session).map(({ value }) => value)).toEqual(expected);

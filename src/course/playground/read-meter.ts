@@ -42,7 +42,7 @@ function readCount({ system, runs }: Session, status: Status, clients: string | 
     const parts = groups.map(({ label, nodes }) => ({ label, value: run.count(status, nodes) }));
     // Harm without a request has no client.
     const rest = value - sum(parts, (part) => part.value);
-    if (rest > 0) parts.push({ label: 'servers', value: rest });
+    if (rest > 0) parts.push({ label: 'on the servers', value: rest });
     return {
       value,
       text: String(value),
@@ -89,12 +89,6 @@ function readGauge(id: string, session: Session): Reading[] {
   });
 }
 
-function readAnswered(outcomes: readonly Outcome[]): Reading {
-  if (outcomes.length === 0) return NO_READING;
-  const value = Math.round((100 * outcomes.filter(isAnswered).length) / outcomes.length);
-  return { value, text: `${value} %`, tone: value < 100 ? 'waiting' : 'plain' };
-}
-
 /** Only answered requests have a wait, or a dead system would look fast. */
 function readWait(outcomes: readonly Outcome[]): Reading {
   const waitMs = mean(outcomes.filter(isAnswered), ({ startUs, endUs }) => (endUs - startUs) / ms);
@@ -115,8 +109,6 @@ export function readMeter(meter: Meter, session: Session): MeterReading[] {
       return readCount(session, meter.status, meter.clients);
     case 'ruined':
       return session.runs.map(() => NO_READING);
-    case 'answered':
-      return listCompared(session, meter.clients).map(readAnswered);
     case 'wait':
       return listCompared(session, meter.clients).map(readWait);
   }

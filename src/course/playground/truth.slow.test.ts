@@ -1,4 +1,4 @@
-/** Holds every guided playground to the checks of `check-truth.fixture.ts`, and records its curves. */
+/** Holds every playground to the checks of `check-truth.fixture.ts`, and records its curves. */
 
 import { describe, expect, it } from 'vitest';
 import type { Slider } from '#/engine/running/running-system';
@@ -13,7 +13,7 @@ import {
   type LessonClaims,
 } from './check-truth.fixture';
 import { FULL_SAMPLE, listCurveScripts, listStops, measureCurves, measurePoint } from './long-run';
-import { isGuided, narrowPlayground } from './playground';
+import { narrowPlayground } from './playground';
 import { PLAYGROUNDS } from './playgrounds.fixture';
 
 const modules = import.meta.glob<LessonClaims>('../../../lessons/*/tests/claims.fixture.ts', {
@@ -22,15 +22,14 @@ const modules = import.meta.glob<LessonClaims>('../../../lessons/*/tests/claims.
 });
 /** Set by `npm run lesson`. */
 const onlySlug = process.env.FAULTLINE_CHECKED_LESSON;
-const guided = PLAYGROUNDS.filter(([, playground]) => isGuided(playground));
 const getPath = (slug: string, file: string) => `../../../lessons/${slug}/${file}`;
 
-it('has claims for exactly the guided playgrounds', () =>
+it('has claims for exactly the playgrounds', () =>
   expect(Object.keys(modules).sort()).toEqual(
-    guided.map(([slug]) => getPath(slug, 'tests/claims.fixture.ts')).sort(),
+    PLAYGROUNDS.map(([slug]) => getPath(slug, 'tests/claims.fixture.ts')).sort(),
   ));
 
-const chosen = guided.filter(([slug]) => slug === (onlySlug ?? slug));
+const chosen = PLAYGROUNDS.filter(([slug]) => slug === (onlySlug ?? slug));
 const getClaims = (slug: string) => modules[getPath(slug, 'tests/claims.fixture.ts')] as LessonClaims;
 
 describe.each(chosen)('the words of %s', (slug, { steps, curves, system }) => {

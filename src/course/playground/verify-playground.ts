@@ -46,6 +46,10 @@ function checkData({ system, rows, sliders, meters, steps }: Playground): string
     'A step leaves out a row that has sliders of its own.': steps.some((step) =>
       rows.some(({ id, ownSliders }) => ownSliders?.length && !isInSight(step, id)),
     ),
+    'Give the first two steps a guess, and the first only two designs and one control.':
+      steps.slice(0, 2).some(({ guess }) => !guess) ||
+      (steps[0]?.rows ?? rows).length !== 2 ||
+      steps[0]?.controls.length !== 1,
     'Give each guess two to four options, and the index of one as its answer.': steps.some(
       ({ guess }) =>
         guess && (guess.options.length < 2 || guess.options.length > 4 || !guess.options[guess.answer]),

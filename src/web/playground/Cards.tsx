@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { formatRowLabel, type Row } from '#/course/playground/playground';
 import type { Status } from '#/engine/running/running-system';
+import { formatList } from '#/engine/text';
 import { second } from '#/engine/units';
 import { attachUnits, Button, cx } from '#/web/ui';
 import { StatusMark } from './Bars';
@@ -150,6 +151,9 @@ export function Legend({ player }: { player: PlaygroundPlayer }) {
     new Set(session.runs.flatMap(({ outcomes }) => outcomes.map(({ status }) => status)));
   const statuses = useStore(player.store, useShallow(listStatuses));
   const speed = SPEEDS[useStore(player.store, (state) => state.speed)];
+  const recent = playground.meters.flatMap((meter) =>
+    meter.type === 'count' && meter.status !== 'wrong' ? `“${meter.label}”` : [],
+  );
   const names = Object.entries(playground.system.statusNames) as [Status, string][];
   return (
     <>
@@ -165,7 +169,7 @@ export function Legend({ player }: { player: PlaygroundPlayer }) {
         <StatusMark status="open" /> under way
       </span>
       <span className={styles.sample}>
-        Red counts are totals. Other counts start again at each change.{' '}
+        {recent.length > 0 && `Counted since your last change: ${formatList(recent)}. `}
         {formatSpeed(second / playground.system.scenario.playbackUsPerSecond / speed)}.
       </span>
     </>

@@ -6,7 +6,7 @@ import { Series } from '#/web/drawing/charts';
 import { attachUnits } from '#/web/ui';
 import styles from './CurveChart.module.css';
 
-/** A colour and a dash pattern. `earlier` is the curve from before a follow-up. */
+/** A colour and a dash pattern. `earlier` is the curve from before a follow-up. The last two are for lines whose look is taken. */
 export type SeriesLook =
   | 'right'
   | 'wrong'
@@ -15,7 +15,9 @@ export type SeriesLook =
   | 'unsynced'
   | 'plain'
   | 'ruined'
-  | 'earlier';
+  | 'earlier'
+  | 'second'
+  | 'third';
 
 export interface CurveSeries {
   readonly look: SeriesLook;
@@ -33,7 +35,7 @@ interface CurveChartProps {
 }
 
 /** The broken lines. */
-const UNFILLED: readonly SeriesLook[] = ['unknown', 'unsynced', 'ruined', 'earlier'];
+const UNFILLED: readonly SeriesLook[] = ['unknown', 'unsynced', 'ruined', 'earlier', 'second', 'third'];
 
 export const SeriesMark = ({ look }: { look: SeriesLook }) => (
   <svg className={styles.mark} data-look={look} aria-hidden="true">

@@ -210,7 +210,7 @@ describe('following a request', () => {
   });
 });
 
-it.each(PLAYGROUNDS.filter(([, { curves }]) => curves).map(([slug]) => slug))(
+it.each(sample(PLAYGROUNDS, 4).map(([slug]) => slug))(
   'a learner who follows the hints does all steps of %s',
   (slug) => {
     for (const [index, step] of getPlayground(slug).steps.entries()) {

@@ -41,3 +41,11 @@ test('no harm is “none seen”, and clients that fare differently aren’t poo
     { label: 'Bob', value: 50 },
   ]);
 });
+
+test('no two lines of a curve look alike', () => {
+  const meters = ['a', 'b', 'c'].map((gauge) => ({ type: 'gauge', gauge, label: gauge }) as const);
+  const harm = { value: 1, isHarm: true };
+  const lines = listLines(meters, [[{ at: 0, readings: [[harm, harm, harm]] }]]);
+  expect(new Set(lines.map(({ look }) => look)).size).toBe(3);
+  expect(lines.map(({ tone }) => tone)).toEqual(['failed', 'failed', 'failed']);
+});

@@ -4,7 +4,7 @@ import { max, min } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { CurvePoint, CurveReading, Meter } from '#/course/playground/playground';
 import { countsTrouble, getCountTone, listGroups } from '#/course/playground/read-meter';
-import type { Reading, RunningSystem, Slider } from '#/engine/running/running-system';
+import type { Reading, RunningSystem, Slider, Status } from '#/engine/running/running-system';
 import type { CurveSeries, SeriesLook } from './CurveChart';
 import type { ShownNumber } from './Numbers';
 import type { Extent } from './playground-player';
@@ -13,6 +13,8 @@ import type { Extent } from './playground-player';
 export interface CurveLine {
   readonly meter: Meter;
   readonly look: SeriesLook;
+  /** That of its numbers above 0. */
+  readonly tone: Reading['tone'];
   /** Tells it from the same meter's other curve. */
   readonly suffix: string | undefined;
   /** False for a wait among counts, which has only its number, because it has another unit. */
@@ -26,10 +28,11 @@ export interface CurveLine {
   }[];
 }
 
+const SPARE_LOOKS = ['second', 'third'] as const;
 const MIN_VISIBLE_PEAK = 10;
 const MAX_SPOKEN_POINTS = 5;
 
-function getLook(meter: Meter, points: CurveLine['points']): SeriesLook {
+function getLook(meter: Meter, points: CurveLine['points']): Status | 'plain' | 'ruined' {
   if (meter.type === 'count') return meter.status;
   if (meter.type === 'ruined') return 'ruined';
   return points.some(({ readings }) => readings.some((reading) => reading?.isHarm)) ? 'wrong' : 'plain';
@@ -41,17 +44,29 @@ export function listLines(
   curves: readonly (readonly CurvePoint[])[],
   labels?: readonly string[],
 ): CurveLine[] {
-  const lists = curves.map((measured, curve) =>
-    meters.map((meter, index): CurveLine => {
+  const lists = curves.map((measured, curve) => {
+    const taken = new Set<SeriesLook>();
+    return meters.map((meter, index): CurveLine => {
       const points = measured.map(({ at, readings }) => ({
         at,
         readings: readings.map((row) => row[index]),
       }));
-      const look = curve < curves.length - 1 ? 'earlier' : getLook(meter, points);
+      const isEarlier = curve < curves.length - 1;
       const isDrawn = meter.type !== 'wait' || meters.every(({ type }) => type === 'wait');
-      return { meter, look, isDrawn, curve, suffix: curves.length > 1 ? labels?.[curve] : undefined, points };
-    }),
-  );
+      const own = getLook(meter, points);
+      const free = [own, ...SPARE_LOOKS].find((other) => !taken.has(other)) ?? own;
+      if (isDrawn) taken.add(free);
+      return {
+        meter,
+        look: isEarlier ? 'earlier' : free,
+        tone: isEarlier || own === 'plain' ? 'plain' : getCountTone(own === 'ruined' ? 'wrong' : own, 1),
+        isDrawn,
+        curve,
+        suffix: curves.length > 1 ? labels?.[curve] : undefined,
+        points,
+      };
+    });
+  });
   return lists.toReversed().flat();
 }
 
@@ -87,11 +102,6 @@ function formatReading({ type }: Meter, value: number | null | undefined): strin
   return `${value}${{ wait: ' ms', ruined: ' %' }[type as string] ?? ''}`;
 }
 
-function getTone(look: SeriesLook, value: number): Reading['tone'] {
-  if (look === 'plain' || look === 'earlier') return 'plain';
-  return getCountTone(look === 'ruined' ? 'wrong' : look, value);
-}
-
 /** Returns a line's number at one value of the slider. */
 export function readNumber(system: RunningSystem, line: CurveLine, row: number, at: number): ShownNumber {
   const { meter, look, suffix } = line;
@@ -106,7 +116,7 @@ export function readNumber(system: RunningSystem, line: CurveLine, row: number, 
     reading: {
       value: value ?? null,
       text: formatReading(meter, value),
-      tone: getTone(look, value ?? 0),
+      tone: value ? line.tone : 'plain',
       ...(differs && { parts: groups.map(({ label }, index) => ({ label, value: parts[index] ?? 0 })) }),
     },
   };

@@ -87,7 +87,7 @@ export class StepTracker {
     const idleUs = session.nowUs - session.changedAtUs;
     const { cutLinks, crashedNodes } = session.settings;
     const isFaultOff =
-      this.step.controls?.some(({ type }) => type === 'fault') && cutLinks.length + crashedNodes.length === 0;
+      this.step.controls.some(({ type }) => type === 'fault') && cutLinks.length + crashedNodes.length === 0;
     const isSet = isInRange && !isFaultOff;
     const patienceUs = Math.min(PATIENCE_GAPS * gapUs, PATIENCE_SECONDS * scenario.playbackUsPerSecond);
     // Within a range, only chance decides how long it takes.

@@ -30,11 +30,10 @@ test.each(['', '#gone'])(
   },
 );
 
-test('a playground without guesses opens in free play, and offers its challenges', async () => {
+test('a step is kept in the address', async () => {
   await openSite('/playground/#pacelc');
-  await expect.poll(() => readParts('question').join()).toContain('Change anything');
+  await expect.poll(listRows).toHaveLength(2);
   clickButtons('Step 3');
-  expect(readParts('question').join()).toContain('show Ann a confirmed price');
   expect(location.search).toBe('?playground=step:3');
 });
 
