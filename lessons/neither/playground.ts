@@ -46,7 +46,7 @@ export default definePlayground({
       id: 'two-silences',
       guess: {
         facts: 'Suppose the network loses half of all requests, and half of all receipts.',
-        question: 'In 100 payments, how often does Nora pay and get no answer?',
+        question: 'In 100 payments, how often does Nora get charged and get no answer?',
         options: ['About 25 times', 'About 50 times', 'About 75 times'],
         answer: 0,
       },
@@ -58,14 +58,14 @@ export default definePlayground({
         { row: 'wait', tag: 'two-silences', isSameRequest: true },
       ],
       conclusion:
-        'About 75 payments get no answer. In about 25 of them, only the receipt got lost, so Nora has paid. The long timeout changes nothing, because a lost message never arrives.',
+        'About 75 payments get no answer. In about 25 of them, only the receipt got lost, so Nora has paid. The long timeout doesn’t help, because a lost message never arrives.',
     },
     {
       ...loseHalf,
       id: 'count-the-double-charges',
       guess: {
         facts:
-          'Half of all messages still get lost, so Nora pays with no answer 25 times in 100. Now her browser retries once.',
+          'Half of all messages still get lost, so Nora is charged with no answer 25 times in 100. Now her browser retries once.',
         question: 'In 100 payments, how often does Nora pay twice?',
         options: ['Never', 'About 12 times', 'About 25 times'],
         answer: 1,
@@ -88,13 +88,15 @@ export default definePlayground({
         { row: 'again', tag: 'wrong' },
         { row: 'wait', tag: 'right', isSameRequest: true },
       ],
+      // One payment can be under way when the delay changes, and get its receipt sooner than all later ones.
+      count: 2,
       misses: [
         { row: 'wait', tag: 'unknown', text: 'Now the receipt is too late for “Long timeout” as well.' },
         { row: 'again', tag: 'right', text: 'The receipt still comes before “Retry” asks again.' },
       ],
       solution: [{ type: 'set', slider: 'delay', value: 150 }],
       conclusion:
-        '“Retry” paid twice, because a late receipt looks like a lost one. A longer timeout helps only with late messages. A safe retry needs a service that recognises it.',
+        '“Retry” paid twice, because a late receipt looks like a lost one. A longer timeout helps only with late messages. Retrying a payment is safe only if the service recognises the retry.',
     },
   ],
 });

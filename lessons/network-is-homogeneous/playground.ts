@@ -8,7 +8,7 @@ const falseAlarms = {
   singular: 'false alarm',
 } as const;
 const pause = { type: 'slider', slider: 'pause' } as const;
-const longPause = { type: 'set', slider: 'pause', value: 450 } as const;
+const setPause = (value: number) => ({ type: 'set', slider: 'pause', value }) as const;
 const crash = { type: 'crash', node: 'kitchen' } as const;
 
 export default definePlayground({
@@ -24,7 +24,7 @@ export default definePlayground({
     {
       id: 'adaptive',
       label: 'Adaptive timeout',
-      rule: 'Each app measures its answers, also late ones, and waits average + 4 × deviation.',
+      rule: 'Each app measures its answers, even late ones, and waits average + 4 × deviation.',
       params: { timeoutMode: 'adaptive' },
     },
     {
@@ -79,7 +79,8 @@ export default definePlayground({
         { row: 'adaptive', tag: 'wrong', node: 'office' },
       ],
       // It waits first, because the step is about the moment at which the pauses begin.
-      solution: [0.5, longPause],
+      // This pause also exceeds the margin.
+      solution: [0.5, setPause(450)],
       conclusion:
         'Steady answers had left both apps almost no spare time. “Extra margin” covers sudden pauses, but only up to 400 ms. Its price is that the office needs that much longer to notice a crash.',
     },
@@ -98,18 +99,16 @@ export default definePlayground({
           text: '“Adaptive timeout” noticed first. Restart Sam. What would make the office’s timeout grow?',
         },
       ],
-      solution: [longPause, 3, crash],
+      solution: [setPause(450), 3, crash],
       followUp: {
         text: 'It noticed later. Now restart Sam, end his pauses, and watch the office’s timeout.',
-        hint: 'Restart Sam, and set “Sam’s pause” to 0 ms. Wait until the office’s timeout is below 500 ms.',
+        hint: 'Restart Sam, and set “Sam’s pause” to 0 ms. Wait until the office’s timeout is well below 500 ms.',
         needs: [{ row: 'adaptive', tag: 'short-timeout', node: 'office' }],
-        solution: [
-          { type: 'restart', node: 'kitchen' },
-          { type: 'set', slider: 'pause', value: 0 },
-        ],
+        count: 4,
+        solution: [{ type: 'restart', node: 'kitchen' }, setPause(0)],
       },
       conclusion:
-        'Sam’s pauses raised the office’s timeout, and only answers can lower it. With steady answers it keeps shrinking, so “Adaptive timeout” would again notice a crash in the office first.',
+        'Sam’s pauses raised the office’s timeout, and only answers can lower it. Steady answers have shrunk it, so “Adaptive timeout” would again notice a crash in the office first.',
     },
   ],
 });

@@ -65,7 +65,7 @@ export default definePlayground({
       id: 'no-then-yes',
       guess: {
         facts:
-          'On the train, each comment is sent twice, 1 s apart, and your phone believes the first try’s answer. Nora closes the comments, and later reopens them.',
+          'On the train, each comment is sent twice, 1 s apart. Nothing gets lost, and your phone believes the first answer. Nora closes the comments, and later reopens them.',
         question: 'When does “Keep trying” show a false label?',
         options: ['On closing', 'On reopening', 'Both times', 'Never'],
         answer: 1,
@@ -116,7 +116,7 @@ export default definePlayground({
         {
           row: 'guess',
           tag: 'error',
-          text: 'These refusals are true. Comments must close between a comment’s first try and its retry.',
+          text: 'New comments get true refusals. A false refusal needs a posted comment that is still “sending”.',
         },
         {
           row: 'guess',

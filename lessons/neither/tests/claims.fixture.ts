@@ -14,7 +14,7 @@ export default {
       { quote: 'About 75 payments get no answer', row: 'once', meter: noAnswer, is: [66, 84] },
       { quote: 'In about 25 of them, only the receipt got lost', row: 'wait', meter: paid, is: [17, 33] },
       {
-        quote: 'The long timeout changes nothing',
+        quote: 'The long timeout doesn’t help',
         row: 'wait',
         meter: { type: 'count', status: 'unknown' },
         is: [66, 84],
@@ -70,7 +70,7 @@ export default {
         without: { script: [{ type: 'set', slider: 'loss', value: 20 }] },
       },
       {
-        quote: 'A safe retry needs a service that recognises it',
+        quote: 'Retrying a payment is safe only if the service recognises the retry',
         row: 'again',
         meter: paidTwice,
         is: [100, 100],
