@@ -16,6 +16,8 @@ const latest = {
 } as const;
 const outage = { type: 'gauge', gauge: 'outage', label: 'to reconnect' } as const;
 const crash = { type: 'crash', node: 'service' } as const;
+const STILL_CROWDED =
+  'If a card counts 5 rejections or more, let all phones reconnect. Then try again, with widely spread first calls.';
 
 export default definePlayground({
   system: herd,
@@ -24,13 +26,13 @@ export default definePlayground({
     {
       id: 'fixed',
       label: 'Fixed wait',
-      rule: 'A phone’s first call never waits. Each retry waits exactly 1 s.',
+      rule: 'Each retry waits exactly 1 s.',
       params: { backoff: 'fixed', backoffBaseUs: second },
     },
     {
       id: 'doubling',
       label: 'Exponential backoff',
-      rule: 'A first call never waits. Retries wait 1 s, 2 s…, up to the cap.',
+      rule: 'Retries wait exactly 1 s, 2 s…, up to the cap.',
       params: { backoff: 'exponential', backoffBaseUs: second },
     },
     {
@@ -38,7 +40,6 @@ export default definePlayground({
       label: 'Full jitter',
       rule: 'Retries wait a random part of 2 s, 4 s…, up to the cap.',
       params: { backoff: 'full jitter', backoffBaseUs: 2 * second },
-      ownSliders: ['first'],
     },
   ],
   sliders: ['crowd', 'cap', 'first'],
@@ -62,6 +63,8 @@ export default definePlayground({
       hint: 'Drag the slider to 20 phones, and wait for the next drop. It comes within 10 s.',
       range: { slider: 'crowd', min: 20 },
       needs: [{ row: 'fixed', tag: 'later wave' }],
+      // Only a drop of all phones has two later waves.
+      count: 2,
       solution: [{ type: 'set', slider: 'crowd', value: 20 }],
       conclusion:
         'With 20 phones, each drop costs “Fixed wait” 15 + 10 + 5 rejections, because the rejected phones return together. “Full jitter” has about 15: nearly all of its retries get in.',
@@ -106,11 +109,11 @@ export default definePlayground({
         { type: 'slider', slider: 'first' },
         { type: 'action', action: 'drop' },
       ],
-      text: 'Now there is no outage to spread the crowd. Tune “Full jitter”, and drop all phones without a single rejected call.',
+      text: 'Now there is no outage to spread the crowd. Drop all phones, and keep both designs under 5 rejected calls.',
       hint: 'Set “First call’s jitter” to 4 s. Once all phones are online, press “Drop all phones”.',
       needs: [
-        { row: 'jitter', tag: 'calm return' },
-        { row: 'fixed', tag: 'was flooded', isSameRequest: true },
+        { row: 'jitter', tag: 'spread return' },
+        { row: 'fixed', tag: 'few rejected', isSameRequest: true },
       ],
       misses: [
         {
@@ -118,18 +121,15 @@ export default definePlayground({
           tag: 'first wave',
           text: 'Those were first calls, and they arrived together. The cap limits only the retries.',
         },
-        {
-          row: 'jitter',
-          tag: 'later wave',
-          text: 'Too many calls still came close together. Spread them more widely, or try your luck again.',
-        },
+        { row: 'jitter', tag: 'was flooded', text: STILL_CROWDED },
+        { row: 'fixed', tag: 'was flooded', text: STILL_CROWDED },
       ],
       solution: [
         { type: 'set', slider: 'first', value: 4 },
         { type: 'act', action: 'drop' },
       ],
       conclusion:
-        '“Full jitter” had no call rejected, because the first calls were spread out too. That helps with any backoff. Its price is that a phone waits even when the service has room.',
+        'Almost no call was rejected, because jitter spread out the first calls, before any backoff began. Its price is that a phone waits even when the service has room. Use jitter for retries too.',
     },
   ],
 });

@@ -49,15 +49,14 @@ export default {
     ],
     'spread-the-first-calls': [
       {
-        quote: 'because the first calls were spread out too',
+        quote: 'because jitter spread out the first calls',
         row: 'jitter',
         meter: rejected,
         isTotal: true,
         is: [0, 3],
         without: { script: [set('cap', 12_000), drop] },
       },
-      // Alone in a session, a row that doesn't own the slider gets its value too.
-      { quote: 'That helps with any backoff', row: 'fixed', meter: rejected, isTotal: true, is: [0, 3] },
+      { quote: 'Almost no call was rejected', row: 'fixed', meter: rejected, isTotal: true, is: [0, 3] },
       {
         quote: 'Its price is that a phone waits even when the service has room',
         script: [set('first', 4), set('crowd', 5)],

@@ -25,10 +25,10 @@ export const CHART_LENGTH = 16;
 
 /**
  * `first wave`: a call was rejected that had followed no wait, and `later wave`: one that had. Of the latest outage,
- * `was flooded`: a call was rejected, `spread return`: all phones were offline, and the last came back in this second,
- * after fewer rejections than the service has places, and `calm return`: the same, without any rejection.
+ * `was flooded`: a call was rejected, `few rejected`: fewer calls were than the service has places, and `spread return`:
+ * that too, after all phones were offline, and the last came back in this second.
  */
-export type HerdTag = Status | 'first wave' | 'later wave' | 'was flooded' | 'spread return' | 'calm return';
+export type HerdTag = Status | 'first wave' | 'later wave' | 'was flooded' | 'few rejected' | 'spread return';
 
 /** The calls of one second, by what they met. */
 export type CallCounts = Readonly<Record<'accepted' | 'rejected' | 'dropped', number>>;
@@ -59,8 +59,8 @@ function listCauses({ calls, startUs }: Period, outage: Outage | null): HerdTag[
     ['first wave', calls.some((call) => isRejected(call) && !call.wait)],
     ['later wave', calls.some((call) => isRejected(call) && call.wait)],
     ['was flooded', rejectedCount > 0],
+    ['few rejected', outage && rejectedCount < ROOM],
     ['spread return', hasReturned && rejectedCount < ROOM],
-    ['calm return', hasReturned && rejectedCount === 0],
   ];
   return causes.flatMap(([tag, isTrue]) => (isTrue ? tag : []));
 }

@@ -197,8 +197,8 @@ function rebuildSecond(read: ReturnType<typeof readTrace>, { id }: KeptOutcome) 
     'first wave': rejected.some(({ wait }) => !wait),
     'later wave': rejected.some(({ wait }) => wait),
     'was flooded': rejectedCount > 0,
+    'few rejected': Boolean(outage) && rejectedCount < 5,
     'spread return': hasReturned && outage?.peak === 20 && rejectedCount < 5,
-    'calm return': hasReturned && outage?.peak === 20 && rejectedCount === 0,
   }).flatMap(([tag, isTrue]) => (isTrue ? tag : []));
   const numbers = {
     bar: {
@@ -240,7 +240,7 @@ describe('the judge of a herd', () => {
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
     checkOutcomes(
       runs,
-      ['first wave', 'later wave', 'was flooded', 'spread return', 'calm return'],
+      ['first wave', 'later wave', 'was flooded', 'few rejected', 'spread return'],
       ({ trace, outcomes }) => {
         const read = readTrace(trace);
         return (outcome) => {
