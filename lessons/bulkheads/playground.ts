@@ -93,7 +93,7 @@ export default definePlayground({
       count: 2,
       solution: [{ type: 'set', slider: 'time', value: 1700 }],
       conclusion:
-        'From 1.7 to 2.2 s, only “Shared pool” serves everyone. “Bulkhead” rejects some reviews, because they can’t use the idle workers for orders. In return, its orders survive any slowdown.',
+        'From 1.7 to 2.2 s, only “Shared pool” serves everyone. “Bulkhead” rejects some reviews, because they need more than their share, and can’t borrow idle workers. In return, its orders survive any slowdown.',
     },
     {
       id: 'leak-the-workers',
@@ -112,7 +112,7 @@ export default definePlayground({
       ],
       solution: [{ type: 'set', slider: 'loss', value: 30 }],
       followUp: {
-        text: 'All three are blocked. Now end the loss, and see which shop shows reviews again.',
+        text: 'All three are blocked. Now end the loss, let Reviews reply in time, and see which shop shows reviews again.',
         hint: 'Set “Messages lost” to 0 %, and keep the reply time under the timeout of 3.6 s.',
         range: { slider: 'loss', max: 0 },
         needs: [

@@ -50,7 +50,7 @@ export default definePlayground({
       guess: {
         facts:
           'A user comes every 200 ms. The queue holds 8 requests. Suppose that the database gets slower, and stays so.',
-        question: 'From what work time does “Timeout only” end up serving no user?',
+        question: 'Which of these work times first leaves “Timeout only” serving no user?',
         options: ['250 ms', '400 ms', '600 ms'],
         answer: 0,
       },
@@ -74,7 +74,7 @@ export default definePlayground({
       id: 'outgrow-the-margin',
       guess: {
         facts:
-          'Now the work takes 600 ms, so the database can finish 33 of 100 requests. The oldest request that isn’t skipped goes first. A user comes every 200 ms.',
+          'Now the work takes 600 ms, so the database can finish 33 of 100 requests, oldest first. The network adds 120 ms. A user comes exactly every 200 ms.',
         question: 'How many of 100 users does “Deadline + margin” serve?',
         options: ['33', 'About half of those', 'None'],
         answer: 2,
@@ -90,7 +90,7 @@ export default definePlayground({
       count: 2,
       solution: [setWork(600)],
       conclusion:
-        'At 600 ms, no user is served, because the oldest request that passes has too little time left. The margin must cover work and travel. Without a margin, a deadline already fails at 250 ms.',
+        'At 600 ms, no user is served, because the oldest request that isn’t skipped has too little time left. The margin must cover work and travel. “Deadline only” already fails at 250 ms.',
     },
     {
       id: 'keep-up-and-stay-late',

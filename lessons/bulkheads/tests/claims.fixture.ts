@@ -40,7 +40,7 @@ export default {
         beats: 'both',
       },
       {
-        quote: 'rejects some reviews, because they can’t use the idle workers for orders',
+        quote: 'rejects some reviews, because they need more than their share, and can’t borrow idle workers',
         row: 'both',
         meter: reviews,
         is: [75, 75],

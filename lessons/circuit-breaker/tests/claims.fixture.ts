@@ -22,7 +22,7 @@ export default {
         without: { params: { lookupTimeoutUs: 2_000_000 } },
       },
       { quote: 'its menu is back', row: 'breaker', meter: noMenu, is: [0, 0], without: { row: 'long' } },
-      { quote: 'has no menu while Payments stays down', row: 'long', meter: noMenu, is: [100, 100] },
+      { quote: 'keeps losing readers while Payments stays down', row: 'long', meter: noMenu, is: [100, 100] },
     ],
     'slow-but-closed': [
       {
@@ -58,6 +58,7 @@ export default {
         without: { row: 'long' },
       },
       { quote: 'saves the menu', row: 'breaker', meter: noMenu, is: [0, 0] },
+      { quote: 'by refusing buyers', row: 'breaker', meter: refused, is: [86, 92] },
     ],
     'not-just-a-timeout': [
       { quote: 'gave up on slow payments', script: setTime(2900), row: 'short', meter: paid, is: [0, 0] },

@@ -39,7 +39,7 @@ export default {
       { quote: 'None', row: 'margin', meter: served, is: [0, 0] },
       {
         quote:
-          'At 600 ms, no user is served, because the oldest request that passes has too little time left',
+          'At 600 ms, no user is served, because the oldest request that isn’t skipped has too little time left',
         row: 'margin',
         meter: served,
         is: [0, 0],
@@ -53,7 +53,7 @@ export default {
         is: [56, 58],
       },
       {
-        quote: 'a deadline already fails at 250 ms',
+        quote: '“Deadline only” already fails at 250 ms',
         script: [setWork(250)],
         row: 'deadline',
         meter: served,

@@ -110,7 +110,7 @@ function listClaims(
     ],
     [
       new RegExp(
-        `After ${MS} in the queue, (?:the query’s deadline had passed|the query had at most ${MS} left), so the database skipped it. Its work would have taken ${MS}`,
+        `After ${MS} in the queue, (?:the request’s deadline had passed|the request had at most ${MS} left), so the database skipped it. Its work would have taken ${MS}`,
       ),
       (wait, margin = '0', work = '') => {
         expect([reply?.sent.kind, isFull, second - waitUs <= Number(params.minRemainingUs)]).toEqual([

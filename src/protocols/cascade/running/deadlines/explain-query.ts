@@ -21,7 +21,7 @@ function describeDrop({ end }: LoggedMessage, noun: string): string | null {
 function describeSkip(query: Query, marginUs: Micros): string {
   const waitUs = getWaitUs(query);
   const left =
-    marginUs > 0 ? `the query had at most ${formatMs(marginUs)} left` : 'the query’s deadline had passed';
+    marginUs > 0 ? `the request had at most ${formatMs(marginUs)} left` : 'the request’s deadline had passed';
   return `After ${formatMs(waitUs)} in the queue, ${left}, so the database skipped it. Its work would have taken ${formatMs(Number(query.turn?.workUs))}.`;
 }
 
