@@ -57,7 +57,7 @@ export default definePlayground({
       meters: [undone],
       controls: [linkButton],
       text: 'Cut the link for about four edits, and then heal it.',
-      hint: 'Heal the link once both Kim and Sam have made an edit.',
+      hint: 'Cut the link for about four edits, and then heal it. In a longer cut, our repeating edits can cancel out.',
       needs: [
         { row: 'later', tag: 'wrong' },
         { row: 'keep', tag: 'right', isSameRequest: true },
@@ -66,17 +66,12 @@ export default definePlayground({
         {
           row: 'later',
           tag: 'waiting',
-          text: 'The lists differ now. Heal the link once both people have made an edit.',
-        },
-        {
-          row: 'later',
-          tag: 'right',
-          text: 'Nothing is undone yet. Try a cut of four edits: in a longer one, a person’s own edits can cancel out.',
+          text: 'No list gets across now. Heal the link after about four edits.',
         },
       ],
       solution: [cut, 3.5, heal],
       conclusion:
-        'The person who edited last wins, and the other’s whole list is thrown away, although they edited different items. “OR-set” undid no edit, because it merges each addition and deletion separately.',
+        'The last person to edit before the lists meet wins. The other’s whole list is thrown away, although they edited different items. “OR-set” undid no edit, because it merges each addition and deletion separately.',
     },
     {
       id: 'cannot-erase',
@@ -107,7 +102,7 @@ export default definePlayground({
         solution: [heal],
       },
       conclusion:
-        'No deleted item came back. A phone erases a tombstone only after hearing from the other phone, so tombstones pile up during an outage. Editing works offline, while garbage collection has to wait.',
+        'No deleted item came back. A phone erases a tombstone only once the other phone has it, so tombstones pile up during an outage. Editing works offline, while garbage collection has to wait.',
     },
     {
       id: 'faster-link',
@@ -132,7 +127,7 @@ export default definePlayground({
         { type: 'set', slider: 'delay', value: 250 },
       ],
       conclusion:
-        'When the link got faster, newer messages overtook an old list. That list brought the item back, because its tombstone was already erased. “OR-set” keeps its tombstones, so the order of messages doesn’t matter.',
+        'When the link got faster, newer messages overtook an old list. That list brought the item back, because its tombstone was erased too early. “OR-set” keeps its tombstones, so the order of messages doesn’t matter.',
     },
   ],
 });

@@ -117,7 +117,7 @@ export default definePlayground({
       count: 2,
       solution: cut,
       conclusion:
-        'In “W 3, R 1”, Leo’s writes time out, because they need every city. Bob sees them anyway, and afterwards Ann doesn’t. “W 2, R 2” serves everybody: its quorums meet in Dublin.',
+        'In “W 3, R 1”, writes time out, because they need every city. Overlap doesn’t protect unconfirmed writes: Bob sees them, and then Ann doesn’t. “W 2, R 2” still works, through Dublin.',
     },
     {
       id: 'go-backwards',
@@ -135,7 +135,7 @@ export default definePlayground({
           row: 'two',
           node: 'ann',
           tag: 'right',
-          text: 'While Leo’s update is delayed, Bob’s read must use Singapore’s copy, and Ann’s must not. The first reply counts.',
+          text: 'While Leo’s update is delayed, only Bob may hear from Singapore first. From Singapore, New York is 20 ms further than Dublin.',
         },
       ],
       solution: [

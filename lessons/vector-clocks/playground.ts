@@ -83,7 +83,7 @@ export default definePlayground({
       needs: [{ row: 'vectors', tag: 'new-conflict' }],
       solution: slowLinks,
       conclusion:
-        'Each choice ends one conflict and starts the next, because the next person chooses before it arrives. Vectors detect conflicts, and can’t prevent them. So far, keeping both on a tie finds them too.',
+        'Each choice ends one conflict and starts the next, because the next person chooses before it arrives. Vectors detect conflicts, and can’t prevent them. At this delay, keeping both on a tie erases no plan.',
     },
     {
       id: 'out-of-step',

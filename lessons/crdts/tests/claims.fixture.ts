@@ -53,7 +53,7 @@ export default {
         without: { script: [set('delay', 3000), 4, deleteFlour] },
       },
       {
-        quote: 'because its tombstone was already erased',
+        quote: 'because its tombstone was erased too early',
         script: overtake,
         row: 'erase',
         meter: undone,

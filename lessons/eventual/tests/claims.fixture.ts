@@ -30,6 +30,7 @@ export default {
       { quote: 'It arrives late', row: 'once', meter: synced, is: [98, 100] },
       {
         quote: 'Resending shortens the average wait',
+        script: [set('loss', 50)],
         row: 'once',
         meter: wait,
         is: [1800, 4500],
@@ -37,6 +38,7 @@ export default {
       },
       {
         quote: 'but neither app can promise a deadline',
+        script: [set('loss', 50)],
         row: 'both',
         meter: wait,
         is: [1100, 2500],

@@ -57,14 +57,14 @@ export default {
     'stale-despite-overlap': [
       { quote: 'W 3, R 1', row: 'yours', meter: stale, is: [50, 50] },
       {
-        quote: 'Leo’s writes time out, because they need every city',
+        quote: 'writes time out, because they need every city',
         row: 'yours',
         meter: { type: 'count', status: 'unknown', clients: 'Writes' },
         is: [100, 100],
         without: withQuorums(2, 1, cut),
       },
       {
-        quote: '“W 2, R 2” serves everybody: its quorums meet in Dublin',
+        quote: '“W 2, R 2” still works, through Dublin',
         row: 'yours',
         ...withQuorums(2, 2, cut),
         meter: served,

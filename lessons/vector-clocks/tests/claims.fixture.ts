@@ -34,13 +34,7 @@ export default {
         is: [99, 101],
         without: { script: setDelay(180) },
       },
-      {
-        quote: 'keeping both on a tie finds them too',
-        row: 'ties',
-        meter: siblings,
-        is: [99, 101],
-        equals: 'vectors',
-      },
+      { quote: 'keeping both on a tie erases no plan', row: 'ties', meter: erased, is: [0, 0] },
     ],
     'out-of-step': [
       { quote: 'The higher number won', row: 'ties', meter: erased, isTotal: true, is: [1, 3] },
