@@ -12,7 +12,7 @@ const failed = {
 
 export default definePlayground({
   system: visits,
-  intro: 'Web shows visitors a price, from its cache or the database. Admin changes that price.',
+  intro: 'Web shows visitors a price, from its cache or the database. Admin can change it.',
   rows: [
     {
       id: 'plain',
@@ -29,7 +29,7 @@ export default definePlayground({
     {
       id: 'leases',
       label: 'TTL + leases',
-      rule: 'Only the lease’s holder may set the entry, for 2 s. Other readers ask again.',
+      rule: 'Entries expire after 2 s. Only the lease’s holder may set one. Others ask again.',
       params: { ttlUs: 2 * second, design: 'leases' },
     },
   ],
@@ -41,8 +41,8 @@ export default definePlayground({
       id: 'ttl-causes-errors',
       guess: {
         facts:
-          'A visitor comes every 400 ms, and the price never changes. The database runs 2 queries at once, and rejects a third.',
-        question: 'How slow must a query be, until visitors of “TTL” get no price?',
+          'A visitor comes every 400 ms, and the price stays the same. The database runs 2 queries at once, and rejects a third.',
+        question: 'How slow must queries be before some visitors of “TTL” get no price?',
         options: ['Over 400 ms', 'Over 800 ms', 'Over 1200 ms', 'Over 2 s'],
         answer: 1,
       },
@@ -107,7 +107,6 @@ export default definePlayground({
       ],
       controls: [
         { type: 'slider', slider: 'query' },
-        { type: 'action', action: 'change' },
         { type: 'action', action: 'race' },
       ],
       text: 'Now every delete arrives. Make “TTL” show an old price after the delete anyway, while “TTL + leases” doesn’t.',
@@ -121,7 +120,7 @@ export default definePlayground({
           row: 'ttl',
           node: 'admin',
           tag: 'right',
-          text: 'The delete has arrived. If a slow reader still holds the old price, the next visitors will see it.',
+          text: 'The delete has arrived. If no stale price follows, the reader was too fast.',
         },
       ],
       solution: [

@@ -12,8 +12,8 @@ const held = { type: 'gauge', gauge: 'held', label: 'held back now' } as const;
 const unanswered = {
   type: 'count',
   status: 'unknown',
-  label: 'unconfirmed sends',
-  singular: 'unconfirmed send',
+  label: 'own messages overdue',
+  singular: 'own message overdue',
 } as const;
 const cut = [{ type: 'cut', link: 'Ann-Cem' }] as const;
 
@@ -53,8 +53,8 @@ export default definePlayground({
       guess: {
         facts:
           'Bob answers 1.4 s after Ann asks. Each message takes 0.5 s, but you can slow down the link between Ann and Cem.',
-        question: 'From which delay on does “On arrival” show Cem the answer first?',
-        options: ['1 s', '1.5 s', '2 s', '3 s'],
+        question: 'At what delay does “On arrival” show Cem the answer first?',
+        options: ['Over 0.5 s', 'Over 1.4 s', 'Over 1.9 s', 'Over 2.4 s'],
         answer: 2,
       },
       rows: ['arrival', 'causal'],
@@ -70,7 +70,7 @@ export default definePlayground({
       ],
       solution: [{ type: 'set', slider: 'ann-cem', value: 2000 }],
       conclusion:
-        'Up to 1.5 s, you would never notice the bug. From 2 s on, every answer overtakes its question. “Causal order” shows none too early, because Cem’s phone holds the answer back.',
+        'A faster link only hides the bug. Over 1.9 s, every answer overtakes its question. “Causal order” shows none too early, because Cem’s phone holds the answer back.',
     },
     {
       id: 'pile-up',
@@ -107,7 +107,7 @@ export default definePlayground({
           row: 'sequencer',
           node: 'Ann-user',
           tag: 'right',
-          text: 'In “Sequencer”, Ann’s messages still reach everybody, because Bob’s phone forwards them. Cut a link that it needs.',
+          text: 'In “Sequencer”, Ann’s messages still reach everybody, because Bob’s phone forwards them. Keep a link to Bob cut.',
         },
       ],
       solution: [{ type: 'cut', link: 'Ann-Bob' }],

@@ -13,7 +13,8 @@ const unanswered = {
   type: 'count',
   status: 'unknown',
   clients: 'Ann',
-  label: 'of Ann’s buzzes waiting',
+  label: 'own buzzes overdue',
+  singular: 'own buzz overdue',
 } as const;
 
 export default definePlayground({
@@ -40,7 +41,7 @@ export default definePlayground({
     },
   ],
   sliders: ['delay', 'loss'],
-  meters: [swapped, wait, unanswered],
+  meters: [swapped, { ...wait, label: 'Ann’s wait, if answered' }, unanswered],
   curves,
   steps: [
     {
@@ -74,15 +75,15 @@ export default definePlayground({
       ],
       solution: [{ type: 'set', slider: 'delay', value: 120 }],
       conclusion:
-        'Once the delay is over 90 ms, the buzzes always cross, and every question has two winners. With the sequencer, none has. Its price is that Ann waits for a round trip to Lisbon.',
+        'Once the delay is over Ann’s lead of 90 ms, every question has two winners. With the sequencer, none has. Its price is that Ann waits for a round trip to Lisbon.',
     },
     {
       id: 'wait-for-another-buzz',
       guess: {
         facts:
           'Now the link loses some messages, which are sent again later. One of Ann’s buzzes is lucky: it reaches Lisbon, and its number comes straight back.',
-        question: 'Can that buzz still appear late on her screen?',
-        options: ['In neither show', 'Only with hold-back', 'In both shows'],
+        question: 'In which design can that buzz still appear late on her screen?',
+        options: ['In neither', 'Only with hold-back', 'In both'],
         answer: 1,
       },
       rows: ['numbers', 'wait'],
@@ -105,15 +106,15 @@ export default definePlayground({
       id: 'three-questions-late',
       rows: ['arrival', 'wait'],
       meters: [swapped, unanswered],
-      controls: [{ type: 'slider', slider: 'delay' }, { type: 'links' }],
+      controls: [{ type: 'links' }],
       text: 'Is one order a fair order? With the sequencer, make both screens show a buzz of Ann’s after three that Ben pressed later.',
-      hint: 'A slow link isn’t enough. Cut the link until Oslo shows “4 waiting”, and then heal it.',
+      hint: 'Cut the link until Oslo shows “4 waiting”, and then heal it.',
       needs: [{ row: 'wait', tag: 'overtaken' }],
       misses: [
         {
           row: 'wait',
           tag: 'unknown',
-          text: 'Ann is waiting. Once Ben has buzzed three more times, let her buzz reach Lisbon.',
+          text: 'Ann is still waiting, while Ben keeps buzzing. Her buzz must reach Lisbon too.',
         },
       ],
       solution: [{ type: 'cut', link: 'Oslo-Lisbon' }, 4, { type: 'heal', link: 'Oslo-Lisbon' }],

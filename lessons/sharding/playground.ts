@@ -87,7 +87,7 @@ export default definePlayground({
       ],
       solution: crash,
       conclusion:
-        'While Shard C is down, one page in four fails in “By video”. The price of the split is that ★’s page fails too. In “By user”, all four fail.',
+        'If Shard C stays down, one page in four fails in “By video”. The price of the split is that ★’s page fails too. In “By user”, all four fail.',
     },
     {
       id: 'split-spreads-harm',
@@ -105,9 +105,14 @@ export default definePlayground({
       ],
       misses: [
         {
+          row: 'split',
+          tag: 'error',
+          text: '“Split key” now rejects comments too. If Shard C rejects only those on ★, raise the load.',
+        },
+        {
           row: 'video',
           tag: 'error',
-          text: 'Shard B of “By video” is full. For your goal, Shard C of “Split key” must get well over 50 comments per second.',
+          text: 'Shard B of “By video” is full. Watch Shard C of “Split key”: if its queue doesn’t grow, raise the load.',
         },
       ],
       solution: [{ type: 'set', slider: 'load', value: 140 }, { type: 'set', slider: 'hot', value: 70 }, 20],

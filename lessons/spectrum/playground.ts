@@ -27,7 +27,7 @@ export default definePlayground({
     {
       id: 'eventual',
       label: 'Eventual',
-      rule: 'A server shows a message on arrival, and sorts its chat.',
+      rule: 'Servers send messages directly, show them on arrival, and sort them.',
       params: { order: 'eventual' },
     },
     {
@@ -61,7 +61,7 @@ export default definePlayground({
       id: 'just-as-stale',
       guess: {
         facts:
-          'Cem reads 80 ms and 280 ms after each of Ann’s messages. You will make them slow on their way to him, so that Bob’s reply arrives first.',
+          'Suppose Ann’s messages reach Cem so slowly that Bob’s reply arrives first. Cem keeps reading. A read is stale if it misses a saved message.',
         question: 'How many stale reads does “Causal” have, compared with “Eventual”?',
         options: ['None', 'Fewer', 'Just as many', 'More'],
         answer: 2,
@@ -119,7 +119,8 @@ export default definePlayground({
       controls: [{ type: 'slider', slider: 'bob-cem' }],
       text: 'Make Cem miss a saved message in “Sequential”, but not in “Eventual”.',
       hint: 'Set “Bob–Cem delay” to 120 ms. In “Sequential”, Ann’s messages reach Cem through Bob’s server.',
-      conclusion: 'One order doesn’t mean up to date. Only “Linearizable” promises that.',
+      conclusion:
+        'One order doesn’t mean up to date. Only “Linearizable” promises that. “Eventual” was just lucky to have a faster path.',
       needs: [
         { row: 'sequential', tag: 'stale' },
         { row: 'eventual', tag: 'right', isSameRequest: true },

@@ -9,8 +9,14 @@ export default {
   safeRows: ['causal', 'sequencer'],
   steps: {
     'overtaken-from-where': [
-      { quote: '2 s', row: 'arrival', meter: early, is: [100, 100] },
-      { quote: 'Up to 1.5 s', script: [set('ann-cem', 1500)], row: 'arrival', meter: early, is: [0, 0] },
+      { quote: 'Over 1.9 s', script: [set('ann-cem', 1910)], row: 'arrival', meter: early, is: [100, 100] },
+      {
+        quote: 'only hides the bug',
+        script: [set('ann-cem', 1890)],
+        row: 'arrival',
+        meter: early,
+        is: [0, 0],
+      },
       {
         quote: 'every answer overtakes',
         script: [set('ann-cem', 3500)],

@@ -11,14 +11,14 @@ export default {
     'how-often-two-winners': [
       { quote: 'All', row: 'arrival', meter: twoWinners, is: [100, 100] },
       {
-        quote: 'Once the delay is over 90 ms',
+        quote: 'over Ann’s lead of 90 ms',
         script: [set('delay', 89)],
         row: 'arrival',
         meter: twoWinners,
         is: [0, 0],
       },
       {
-        quote: 'Once the delay is over 90 ms',
+        quote: 'over Ann’s lead of 90 ms',
         script: [set('delay', 91)],
         row: 'arrival',
         meter: twoWinners,

@@ -159,7 +159,7 @@ export const teamChat = createChat({
   statusNames: {
     ...STATUS_NAMES,
     right: 'after its causes',
-    unknown: 'unconfirmed',
+    unknown: 'writer still waits',
     error: 'phone down or full',
     wrong: 'shown before a cause',
   },
