@@ -68,7 +68,7 @@ export default definePlayground({
       ],
       solution: [{ type: 'set', slider: 'error', value: 10 }],
       conclusion:
-        '“Hybrid clock” loses every cancellation once the two errors add up to over 15 ms. “Commit wait” loses none at this error, because it gives B’s clock 40 ms more to catch up.',
+        '“Hybrid clock” loses every cancellation once the two errors add up to over 15 ms. “Commit wait” loses none here, because B’s clock gets 40 ms more. That is guaranteed up to ±20 ms.',
     },
     {
       id: 'order-without-cancellation',
@@ -91,7 +91,7 @@ export default definePlayground({
       ],
       solution: cut,
       conclusion:
-        'The order stands, because B gets no timestamp for the cancellation. Billing hears no “done”, so this failure isn’t silent. “Commit wait” needs no other server. Its price is the wait, even with perfect clocks.',
+        'The order stands, because B gets no timestamp for the cancellation. Billing gets no “done”, and could retry. “Commit wait” asks no other server. Its price is the wait, even when the clocks are right.',
     },
     {
       id: 'cover-bad-clocks',
@@ -102,13 +102,13 @@ export default definePlayground({
         { type: 'slider', slider: 'wait' },
       ],
       text: 'Break “Commit wait”, and then repair it. First make it lose a cancellation.',
-      hint: 'Set “Clock error” to ±40 ms. The clocks are then further apart than the wait and the bank’s 15 ms together.',
+      hint: 'The clocks must be much further apart than the wait. Set “Clock error” to ±40 ms, and “Commit wait” to 40 ms.',
       needs: [{ row: 'wait', tag: 'wrong' }],
       misses: [
         {
           row: 'wait',
           tag: 'lucky',
-          text: 'The wait is already too short, but the bank’s 15 ms hide that. Go further.',
+          text: 'The wait is already too short, but the 15 ms through the bank hide that. Go further.',
         },
       ],
       solution: [{ type: 'set', slider: 'error', value: 40 }],
@@ -122,7 +122,7 @@ export default definePlayground({
           {
             row: 'wait',
             tag: 'lucky',
-            text: 'That works only thanks to the bank’s 15 ms. A faster bank would break it.',
+            text: 'That works only thanks to the 15 ms through the bank. A faster bank would break it.',
           },
           { row: 'wait', tag: 'wrong', text: 'The clocks are still further apart than the wait.' },
           {
@@ -134,7 +134,7 @@ export default definePlayground({
         solution: [{ type: 'set', slider: 'wait', value: 80 }],
       },
       conclusion:
-        'Each write now waits 80 ms, because one clock is 40 ms fast and the other 40 ms slow. In return, every cancellation wins. “Hybrid clock” answers at once, and loses them all.',
+        'Each write now waits 80 ms, because one clock can be 40 ms fast and the other 40 ms slow. In return, every new cancellation wins. “Hybrid clock” answers at once, and loses them all.',
     },
   ],
 });

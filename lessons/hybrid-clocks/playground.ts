@@ -94,7 +94,7 @@ export default definePlayground({
       needs: [{ row: 'hybrid', tag: 'future-order' }],
       solution: [{ type: 'set', slider: 'skew', value: 400 }],
       conclusion:
-        'Even Shop now stamps in the future, because Kitchen’s “ready” passes Payment’s time on. With “Hybrid clock”, a backup stays consistent, and lacks the latest orders.',
+        'With “Hybrid clock”, even Shop stamps in the future, because Kitchen’s “ready” passes Payment’s time on. A backup stays consistent, but lacks the latest orders.',
     },
     {
       id: 'reject-the-true-time',
@@ -104,8 +104,9 @@ export default definePlayground({
         { type: 'slider', slider: 'skew' },
         { type: 'slider', slider: 'delay' },
       ],
-      text: 'A limit keeps a fast clock’s time from spreading. Make “Hybrid with a limit” reject a timestamp that is exactly right.',
+      text: 'A limit keeps a very fast clock’s time from spreading. Make “Hybrid with a limit” reject a timestamp that is exactly right.',
       hint: 'A server can compare a timestamp only with its own clock. Make Payment’s clock 400 ms slow.',
+      count: 2,
       needs: [{ row: 'limit', tag: 'true-time-rejected' }],
       misses: [
         {

@@ -49,10 +49,9 @@ export default definePlayground({
       hint: 'Drag “Payment’s clock” to the left, to 50 ms slow.',
       range: { slider: 'skew', max: -50 },
       count: 3,
-      // A phone shows only the first need's stage, which must have the counters.
       needs: [
-        { row: 'lamport', tag: 'right' },
-        { row: 'wall', tag: 'above-cause', isSameRequest: true },
+        { row: 'wall', tag: 'above-cause' },
+        { row: 'lamport', tag: 'right', isSameRequest: true },
       ],
       solution: [{ type: 'set', slider: 'skew', value: -50 }],
       conclusion:
@@ -92,10 +91,7 @@ export default definePlayground({
       controls: [{ type: 'slider', slider: 'delay' }, { type: 'links' }, { type: 'nodes' }],
       text: '“Own + 1” looks just as good, with no counter in its messages. Make it list an effect above its cause.',
       hint: 'Crash Kitchen until it has missed an order. Then restart it.',
-      needs: [
-        { row: 'own', tag: 'wrong' },
-        { row: 'lamport', tag: 'right', isSameRequest: true },
-      ],
+      needs: [{ row: 'own', tag: 'wrong' }],
       misses: [
         {
           row: 'own',
@@ -110,7 +106,7 @@ export default definePlayground({
       ],
       solution: [{ type: 'crash', node: 'kitchen' }, 2, { type: 'restart', node: 'kitchen' }],
       conclusion:
-        'With “Own + 1”, one missed order spoils every later order, because that server’s counter stays too low. “Lamport clock” catches up with the next message, and lists every cause first.',
+        '“Own + 1” only worked while all servers logged equally often. One missed order spoils every later order, because that server’s counter stays too low. “Lamport clock” catches up with the next message.',
     },
   ],
 });

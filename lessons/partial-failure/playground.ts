@@ -49,9 +49,9 @@ export default definePlayground({
       guess: {
         facts:
           'The monitor asks twice per second, and B gets one order per second. Suppose that B keeps pausing for 3 s, and does nothing meanwhile.',
-        question: 'Which limit avoids both false alarms and stuck orders?',
-        options: ['The short limit', 'The long limit', 'Neither'],
-        answer: 2,
+        question: 'What does each pause cause with “Long limit”?',
+        options: ['A false alarm', 'Stuck orders', 'Both'],
+        answer: 1,
       },
       rows: ['short', 'long'],
       meters: [falseAlarms, stuck],
@@ -73,7 +73,7 @@ export default definePlayground({
         facts:
           'Now B really crashes. The monitor still asks twice per second, and B’s turn for an order comes once per second.',
         question: 'How many orders get stuck before “Two limits” calls B dead?',
-        options: ['At most 1', '2 or 3', '4 or 5'],
+        options: ['At most 2', 'About 5', 'About 10'],
         answer: 0,
       },
       meters: [stuck, unreported],
@@ -87,7 +87,7 @@ export default definePlayground({
       ],
       solution: crash,
       conclusion:
-        '“Two limits” leaves as few orders stuck as “Short limit”, because it stops them just as soon. The price of tolerating pauses remains: like “Long limit”, it reports a crash only after about 5 s.',
+        '“Two limits” leaves as few orders stuck as “Short limit”, because it stops them just as soon. The price of tolerating pauses remains: like “Long limit”, it reports a crash only after 10 misses.',
     },
     {
       id: 'dead-server-works',
@@ -99,14 +99,14 @@ export default definePlayground({
         { type: 'links' },
         { type: 'nodes' },
       ],
-      text: '“Two limits” sends a silent server no orders. Make a server take an order anyway, while “Two limits” calls it dead.',
-      hint: 'An order that arrives early in a pause waits there. Set “B’s pauses” to 6 s.',
+      text: '“Two limits” stops a silent server’s orders. Make a server take an order anyway, while “Two limits” calls it dead.',
+      hint: 'An order can wait inside a paused server. Set “B’s pauses” to 6 s, with no other fault.',
       needs: [{ row: 'both', tag: 'taken-while-dead' }],
       misses: [
         {
           row: 'both',
           tag: 'error',
-          text: 'No server answers in time, so the monitor rejects all orders. An order must reach its server first.',
+          text: 'While no server answers in time, the monitor rejects all orders. An order must reach its server first.',
         },
         {
           row: 'both',

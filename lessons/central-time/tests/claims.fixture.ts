@@ -22,13 +22,14 @@ export default {
         is: [100, 100],
       },
       {
-        quote: 'loses none at this error, because it gives B’s clock 40 ms more to catch up',
+        quote: 'loses none here, because B’s clock gets 40 ms more',
         script: [set('error', 25)],
         row: 'wait',
         meter: lost,
         is: [0, 0],
         without: { script: [noWait, set('error', 25)] },
       },
+      { quote: 'guaranteed up to ±20 ms', script: [set('error', 20)], row: 'wait', meter: lost, is: [0, 0] },
     ],
     'order-without-cancellation': [
       {
@@ -47,13 +48,13 @@ export default {
         without: { script: [noWait] },
       },
       {
-        quote: 'needs no other server',
+        quote: 'asks no other server',
         row: 'wait',
         meter: { type: 'count', status: 'right' },
         is: [100, 100],
       },
       {
-        quote: 'Its price is the wait, even with perfect clocks',
+        quote: 'Its price is the wait, even when the clocks are right',
         row: 'wait',
         meter: duration,
         is: [130, 130],
@@ -63,7 +64,8 @@ export default {
     'cover-bad-clocks': [
       { quote: 'Each write now waits 80 ms', row: 'wait', meter: duration, is: [210, 210] },
       {
-        quote: 'because one clock is 40 ms fast and the other 40 ms slow. In return, every cancellation wins',
+        quote:
+          'because one clock can be 40 ms fast and the other 40 ms slow. In return, every new cancellation wins',
         row: 'wait',
         meter: lost,
         is: [0, 0],

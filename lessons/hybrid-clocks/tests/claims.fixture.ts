@@ -44,12 +44,13 @@ export default {
         is: [100, 100],
         without: { script: [cut('kitchen-shop'), set('skew', 300)] },
       },
-      { quote: 'a backup stays consistent', row: 'hybrid', meter: broken, is: [0, 0] },
+      { quote: 'A backup stays consistent', row: 'hybrid', meter: broken, is: [0, 0] },
       {
-        quote: 'lacks the latest orders',
+        quote: 'but lacks the latest orders',
         row: 'hybrid',
         meter: { type: 'count', status: 'unsynced' },
         is: [100, 100],
+        without: { script: [] },
       },
     ],
     'reject-the-true-time': [

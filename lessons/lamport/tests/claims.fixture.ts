@@ -54,7 +54,7 @@ export default {
     ],
     'miss-an-order': [
       {
-        quote: 'one missed order spoils every later order, because that server’s counter stays too low',
+        quote: 'One missed order spoils every later order, because that server’s counter stays too low',
         script: [{ type: 'crash', node: 'kitchen' }, 1, { type: 'restart', node: 'kitchen' }],
         row: 'own',
         meter: effectFirst,

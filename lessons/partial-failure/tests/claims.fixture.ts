@@ -11,7 +11,7 @@ export default {
   steps: {
     // A pause of 3 s comes once in 14 orders. A gauge is per 100 outcomes, of which every second is an order.
     'who-pays-for-a-pause': [
-      { quote: 'Neither', row: 'short', meter: stuck, is: [6, 8] },
+      { quote: 'Stuck orders', row: 'long', meter: stuck, is: [20, 23] },
       { quote: 'a false alarm in every pause', row: 'short', meter: falseAlarms, is: [3, 4] },
       { quote: 'raises none in a pause of this length', row: 'long', meter: falseAlarms, is: [0, 0] },
       {
@@ -30,7 +30,7 @@ export default {
       },
     ],
     'stop-soon-report-late': [
-      { quote: 'At most 1', row: 'both', meter: stuck, isTotal: true, is: [0, 1] },
+      { quote: 'At most 2', row: 'both', meter: stuck, isTotal: true, is: [0, 1] },
       {
         quote: 'as few orders stuck as “Short limit”',
         row: 'both',
@@ -56,7 +56,7 @@ export default {
         without: { row: 'short' },
       },
       {
-        quote: 'like “Long limit”, it reports a crash only after about 5 s',
+        quote: 'like “Long limit”, it reports a crash only after 10 misses',
         row: 'both',
         meter: outdated,
         isTotal: true,
