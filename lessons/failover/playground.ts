@@ -64,8 +64,8 @@ export default definePlayground({
       id: 'the-price-of-waiting',
       guess: {
         facts:
-          'Nothing crashes now, and every message takes 100 ms. Suppose that A sends each copy only after a lag of 1000 ms.',
-        question: 'How long does “Synchronous” take to say “saved”?',
+          'Nothing crashes now. Every message takes 100 ms, also between the shop and A. Suppose that A sends each copy only after a lag of 1000 ms.',
+        question: 'How long does the “Synchronous” shop wait for “saved”?',
         options: ['200 ms', '1200 ms', '1400 ms'],
         answer: 2,
       },

@@ -55,7 +55,7 @@ export default definePlayground({
       controls: [{ type: 'fault', label: 'Cut S1–S3', repairLabel: 'Heal S1–S3', changes: [cut('S1-S3')] }],
       text: 'Cut the link, and watch the crown and the logs.',
       hint: 'Leave the link cut for a few elections.',
-      needs: [{ row: 'any', tag: 'wrong' }],
+      needs: [{ row: 'any', node: 'alice', tag: 'wrong' }],
       count: 3,
       solution: [cut('S1-S3')],
       conclusion:
@@ -91,7 +91,7 @@ export default definePlayground({
       meters: [stale],
       controls: [{ type: 'links' }],
       text: 'What does the round trip buy? Make “Local read” give Bob three stale reads, while Raft still gives him the latest order.',
-      hint: 'Pause, cut both links of the leader, and go on. The other two servers need their link to elect a new leader.',
+      hint: 'Pause, cut both links of the leader in “Local read”, and go on. The other two servers need their link.',
       needs: [
         { row: 'quick', tag: 'replaced' },
         { row: 'raft', tag: 'right', isSameRequest: true },
@@ -106,7 +106,7 @@ export default definePlayground({
       ],
       solution: [cut('S1-S2'), cut('S1-S3')],
       conclusion:
-        'The old leader of “Local read” kept answering from its old log. Raft gave no stale read, because its old leader stayed silent without a majority. Bob heard from the new leader instead.',
+        'The old leader of “Local read” kept answering from its old log. Raft gave no stale read, because a leader without a majority stays silent. The leader with a majority answered Bob.',
     },
   ],
 });

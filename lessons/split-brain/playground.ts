@@ -134,7 +134,7 @@ export default definePlayground({
         solution: [set('loss', 0)],
       },
       conclusion:
-        'A fence stops the old leader even if the new leader then fails. Its price is an empty table, which a retry could fill. No retry undoes the double bookings of “No fence”.',
+        'Once the storage has seen B’s token, it refuses A, even if B then fails. The price is an empty table, which a retry could fill. No retry undoes the double bookings of “No fence”.',
     },
   ],
 });

@@ -71,7 +71,7 @@ export default definePlayground({
       // The second crash comes half a trip later.
       solution: [crash, 8, repair, 7, crash],
       conclusion:
-        'A crash can break only the trip that is in doubt, so “Give up” is often lucky. “Wait” needs no luck. Its price grows with the outage: Ben is blocked until the site is back.',
+        'A crash can break only trips in doubt: here at most one, in a busy system many. “Wait” breaks none. Its price grows with the outage: Ben is blocked until the site is back.',
     },
     {
       id: 'too-far-apart',
@@ -94,7 +94,7 @@ export default definePlayground({
       needs: [{ row: 'wait', tag: 'contended' }],
       solution: [{ type: 'set', slider: 'delay', value: 420 }],
       conclusion:
-        'Every second trip aborts in both designs, because the previous trip still holds the lock. A lock lasts at least a round trip, so distance limits how often the same row can change.',
+        'In both designs, half the trips abort, because the previous trip still holds the lock. Real databases usually wait instead. Either way, a lock lasts at least a round trip, which limits that row’s write rate.',
     },
     {
       id: 'whole-but-late',
@@ -106,9 +106,10 @@ export default definePlayground({
       misses: [
         {
           row: 'give-up',
-          node: 'nora',
-          tag: 'error',
-          text: 'A trip was aborted, which breaks nothing. Let trips run again, and cut the airline off just after the site has logged a commit.',
+          // A later trip aborts before the participant in doubt gives up, so an abort shows no wrong turn.
+          node: 'ben',
+          tag: 'right',
+          text: 'No trip is broken yet. With all links working, cut the airline off just after the site has logged a commit.',
         },
       ],
       // The second cut comes half a trip later.

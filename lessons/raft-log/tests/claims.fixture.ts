@@ -42,7 +42,7 @@ export default {
     'stale-until-healed': [
       { quote: 'kept answering from its old log', row: 'quick', meter: stale, is: [50, 50] },
       {
-        quote: 'no stale read, because its old leader stayed silent without a majority',
+        quote: 'no stale read, because a leader without a majority stays silent',
         row: 'raft',
         meter: stale,
         isTotal: true,
@@ -50,7 +50,7 @@ export default {
         without: { row: 'quick' },
       },
       {
-        quote: 'Bob heard from the new leader',
+        quote: 'The leader with a majority answered Bob',
         row: 'raft',
         meter: { type: 'count', status: 'right', clients: 'Bob' },
         is: [100, 100],

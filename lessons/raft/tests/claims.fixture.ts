@@ -37,6 +37,13 @@ export default {
     'lose-the-crown': [
       { quote: 'About 30 %', row: 'raft', meter: leaderless, is: [18, 42] },
       {
+        quote: 'Our timeouts last only a few heartbeats',
+        row: 'raft',
+        meter: leaderless,
+        is: [18, 42],
+        without: { params: { heartbeatUs: 200_000 } },
+      },
+      {
         quote: 'because votes get lost too',
         row: 'raft',
         meter: leaderless,

@@ -57,7 +57,7 @@ export default {
     ],
     'fence-an-empty-table': [
       {
-        quote: 'Its price is an empty table',
+        quote: 'The price is an empty table',
         script: [...setFreeze(2400), { type: 'set', slider: 'loss', value: 100 }],
         row: 'full-fence',
         meter: { type: 'gauge', gauge: 'empty' },

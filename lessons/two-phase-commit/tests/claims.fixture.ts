@@ -17,7 +17,7 @@ export default {
     'who-pays-for-a-crash': [
       { quote: 'At most one', script: [crash], row: 'give-up', meter: broken, isTotal: true, is: [0, 1] },
       {
-        quote: '“Wait” needs no luck',
+        quote: '“Wait” breaks none',
         script: [crash],
         row: 'wait',
         meter: broken,
