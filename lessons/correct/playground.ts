@@ -17,7 +17,10 @@ const flagged = {
   singular: 'order flagged',
 } as const;
 const loss = { type: 'slider', slider: 'loss' } as const;
-const curve = { slider: 'loss', unit: 'per 100 orders, in the long run' };
+const curve = {
+  slider: 'loss',
+  unit: 'per 100 orders. Flags come 3 s later, which can shift their count by 1',
+};
 
 export default definePlayground({
   system: createStore({ lossyService: 'warehouse', dashboard: true }),
@@ -91,7 +94,7 @@ export default definePlayground({
       ],
       solution: [{ type: 'set', slider: 'loss', value: 70 }],
       conclusion:
-        'The outbox loses none of these orders. But at 70 % loss, about a third miss all three tries, and are flagged before they ship. A deadline can’t tell “late” from “never”.',
+        'The outbox loses no order here. But at 70 % loss, about a third miss all three tries, and are flagged before they ship. A check can’t tell “late” from “never”: allow time for retries.',
     },
     {
       id: 'lost-despite-outbox',
@@ -99,7 +102,7 @@ export default definePlayground({
       meters: [lost, flagged],
       controls: [loss, { type: 'nodes' }],
       text: 'Does a shop with an outbox still need the check? Make “Check + outbox” lose a paid order, and wait for its flag.',
-      hint: 'An order enters the outbox only when its receipt arrives. While Payments is working, crash the shop, and wait.',
+      hint: 'An order enters the outbox only when its receipt arrives. Crash the shop while it is selling, and wait.',
       needs: [{ row: 'outbox', tag: 'caught' }],
       misses: [
         {

@@ -54,7 +54,7 @@ export default definePlayground({
       id: 'sell-through-an-outage',
       guess: {
         facts:
-          'The warehouse crashes, and stays down for a while. Customers keep ordering. Each shop thanks a customer after its two steps.',
+          'The warehouse crashes, and stays down for a while. Customers keep ordering. A shop thanks the customer once it has sent “ship”.',
         question: 'Which shop goes on selling while the warehouse is down?',
         options: ['Both', 'Only Dual write', 'Only Outbox', 'Neither'],
         answer: 0,
@@ -86,7 +86,7 @@ export default definePlayground({
       id: 'worse-than-once',
       guess: {
         facts:
-          'Nothing crashes or gets lost now. Suppose that each message between shop and warehouse takes 600 ms. The relay repeats an unconfirmed “ship” every 500 ms.',
+          'Suppose that each message takes 600 ms, and none gets lost. The relay repeats an unconfirmed “ship” every 500 ms. Without an inbox, each “ship” sends a lamp.',
         question: 'How many lamps does each customer of “Outbox” get?',
         options: ['1 lamp', '2 lamps', '3 lamps', 'Ever more'],
         answer: 2,
@@ -97,7 +97,7 @@ export default definePlayground({
       curve: { slider: 'delay', unit: 'per 100 orders, in the long run' },
       text: 'Raise the delay to 600 ms, and count each order’s lamps.',
       hint: 'Drag “Delay to warehouse” all the way up, to 600 ms.',
-      range: { slider: 'delay', min: 600 },
+      range: { slider: 'delay', min: 520 },
       needs: [
         { row: 'outbox', tag: 'impatient' },
         { row: 'ids', tag: 'right', isSameRequest: true },
@@ -105,7 +105,7 @@ export default definePlayground({
       count: 2,
       solution: [{ type: 'set', slider: 'delay', value: 600 }],
       conclusion:
-        'Each customer gets 3 lamps, because the relay repeats “ship” twice before the first “confirm” is back. “Outbox + inbox” repeats too, but its warehouse recognises the order number, and sends one lamp.',
+        'At this delay, customers get 3 lamps, because the relay repeats “ship” twice before the first “confirm” is back. “Outbox + inbox” repeats too, but its warehouse recognises the order number, and sends one lamp.',
     },
     {
       id: 'three-in-one-crash',

@@ -11,8 +11,8 @@ const stranded = {
 const held = {
   type: 'gauge',
   gauge: 'held',
-  label: 'seats still to cancel',
-  singular: 'seat still to cancel',
+  label: 'seats being cancelled',
+  singular: 'seat being cancelled',
 } as const;
 const crash = [{ type: 'crash', node: 'hotel' }] as const;
 
@@ -74,7 +74,7 @@ export default definePlayground({
       id: 'hold-the-seats',
       guess: {
         facts:
-          'The hotel crashes, and the airline stays up. “Saga” undoes a trip in reverse order, one step at a time. Our site keeps at most 6 trips unfinished.',
+          'Only the hotel crashes. “Saga” undoes every step that may have run, in reverse order, one at a time. Our site keeps at most 6 trips unfinished.',
         question: 'When does “Saga” free the seat of a failed trip?',
         options: ['After the timeout', 'When the hotel is back', 'Never'],
         answer: 1,
@@ -96,7 +96,7 @@ export default definePlayground({
         solution: [{ type: 'restart', node: 'hotel' }],
       },
       conclusion:
-        'The seats stayed booked during the outage, because this saga cancels a seat only after the hotel has confirmed its “cancel”. Then it frees them all. “No compensation” never does.',
+        'The seats stayed booked during the outage, because this saga cancels a seat only after the hotel has confirmed the room’s “cancel”. Then it frees them all. “No compensation” never does.',
     },
     {
       id: 'faster-is-worse',
@@ -119,7 +119,7 @@ export default definePlayground({
         { type: 'set', slider: 'delay', value: 200 },
       ],
       conclusion:
-        'The link got faster, so a “cancel” overtook its “book”: even a recovery can cause this race. “Saga” leaves no room booked, because the hotel’s tombstone stops the late “book”.',
+        'The link got faster, so a “cancel” overtook its “book”: this race needs no crash. “Saga” leaves no room booked, because the hotel’s tombstone stops the late “book”.',
     },
   ],
 });

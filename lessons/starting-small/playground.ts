@@ -64,7 +64,7 @@ export default definePlayground({
       controls: [loss],
       text: 'Lose 30 % of the messages, and watch the workers.',
       hint: 'Set the loss to 30 %, and wait until only “Timeout” still ships orders.',
-      range: { slider: 'loss', min: 30, max: 50 },
+      range: { slider: 'loss', min: 20, max: 50 },
       needs: [
         { row: 'original', tag: 'exhausted' },
         { row: 'timeout', tag: 'right', isSameRequest: true },
@@ -72,13 +72,13 @@ export default definePlayground({
       count: 3,
       solution: setLoss,
       conclusion:
-        'Four lost messages stopped “No timeout” for good. “Timeout” goes on selling, because it frees its workers. In both shops, a lost receipt leaves a paid order unshipped: that is work for the next release.',
+        'Four lost messages stopped “No timeout” for good. “Timeout” goes on selling, because it frees its workers. In both, a lost receipt leaves a paid order unshipped, and a shop that sells more risks more.',
     },
     {
       id: 'retry-before-key',
       guess: {
         facts:
-          'The next release should finish those orders. One team adds only a retry. Again, 30 % of the charges and 30 % of the receipts get lost.',
+          'To finish more orders, a team adds only a retry. Suppose that 30 % of the charges and 30 % of the receipts get lost.',
         question: 'Of 100 customers, how many does “Retry, no key” charge twice?',
         options: ['None', '10 to 15', '20 to 30', '40 to 50'],
         answer: 1,
@@ -93,7 +93,7 @@ export default definePlayground({
       needs: [{ row: 'retry', tag: 'paid-twice' }],
       solution: setLoss,
       conclusion:
-        'At 30 % loss, 10 to 15 in 100 pay twice: their receipt is lost, and the retry arrives too. “Retry with key” charges nobody twice, because Payments recognises the repeat. Release the key first.',
+        'At 30 % loss, 10 to 15 in 100 pay twice: their receipt is lost, and the retry arrives too. “Retry with key” charges nobody twice, because Payments recognises the repeat. Release keys before retries.',
     },
     {
       id: 'find-the-next-call',
@@ -101,7 +101,7 @@ export default definePlayground({
       meters: [lost, doubled],
       controls: [loss, { type: 'links' }],
       text: '“Retry with key” has all three releases. What should its team fix next? Make it keep a customer’s money, and never ship the lamp.',
-      hint: 'All three releases were about the call to Payments. Cut the shop’s other link.',
+      hint: 'All three releases were about the call to Payments. Let that call work, and cut the shop’s other link.',
       needs: [{ row: 'key', tag: 'lost' }],
       misses: [
         {
@@ -111,6 +111,27 @@ export default definePlayground({
         },
       ],
       solution: [{ type: 'cut', link: 'shop-warehouse' }],
+      followUp: {
+        text: 'Did the releases help at all? Repair that link. Then make “Retry, no key” lose a paid order that “Retry with key” ships.',
+        hint: 'With both links repaired, lose 50 % of the messages until “Retry, no key” loses an order. Then set the loss to 0 %.',
+        needs: [
+          { row: 'retry', tag: 'lost' },
+          { row: 'key', tag: 'right', isSameRequest: true },
+        ],
+        misses: [
+          {
+            row: 'key',
+            tag: 'unknown',
+            text: '“Retry with key” keeps asking. When “Retry, no key” has lost another order, let all messages through again.',
+          },
+        ],
+        solution: [
+          { type: 'heal', link: 'shop-warehouse' },
+          { type: 'set', slider: 'loss', value: 50 },
+          10,
+          { type: 'set', slider: 'loss', value: 0 },
+        ],
+      },
       conclusion:
         'The three releases made one call safe: with them, no lost charge or receipt loses an order, or charges twice. The call to the warehouse is still sent only once, so fix that call next.',
     },

@@ -26,7 +26,7 @@ export default {
     'late-is-not-never': [
       { quote: 'About a third', row: 'outbox', meter: flagged, is: [25, 45] },
       {
-        quote: 'loses none of these orders',
+        quote: 'loses no order here',
         row: 'outbox',
         meter: lost,
         is: [0, 0],

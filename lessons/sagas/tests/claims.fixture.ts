@@ -40,7 +40,7 @@ export default {
         is: [4, 6],
       },
       {
-        quote: 'because this saga cancels a seat only after the hotel has confirmed its “cancel”',
+        quote: 'because this saga cancels a seat only after the hotel has confirmed the room’s “cancel”',
         script: outage,
         row: 'saga',
         meter: undoing,

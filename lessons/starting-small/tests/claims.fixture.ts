@@ -54,6 +54,7 @@ export default {
       },
       {
         quote: 'The call to the warehouse is still sent only once',
+        script: [{ type: 'cut', link: 'shop-warehouse' }],
         row: 'key',
         meter: lost,
         is: [95, 101],

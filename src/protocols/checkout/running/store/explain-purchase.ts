@@ -114,10 +114,11 @@ function describeAlerts(
   params: StoreParams,
 ): string | undefined {
   const hasError = getErrorReason(purchase) === 'timeout';
-  const { flaggedAt, chargedAt } = purchase;
+  const { flaggedAt, chargedAt, answer } = purchase;
   if (flaggedAt !== undefined) {
     const flag = `check flagged the order ${formatDuration(flaggedAt - (chargedAt[0] ?? 0))} after the payment.`;
-    return hasError ? `The ${flag}` : `The customer saw no error, but the ${flag}`;
+    // A customer whom a crashed shop never answers does notice something.
+    return hasError || !answer ? `The ${flag}` : `The customer saw no error, but the ${flag}`;
   }
   if (hasError && state === 'shipped') return 'Before that, the customer saw an error.';
   if (hasError && (params.dashboard || state === 'waiting')) return 'The customer saw an error.';
