@@ -65,13 +65,20 @@ export default definePlayground({
       solution: [{ type: 'set', slider: 'size', value: 250 }, 6],
       followUp: {
         text: 'Now go down to exactly 125 kB, and wait until the big pictures have left the buffer.',
-        hint: 'Stay at 125 kB until such a picture reaches Sam. If smaller pictures have let the buffer empty, overload the link again.',
+        hint: 'Set “Picture size” to 125 kB, and stay there until such a picture reaches Sam.',
         range: { slider: 'size', min: 125, max: 125 },
         needs: [{ row: 'long', tag: 'standing' }],
+        misses: [
+          {
+            row: 'long',
+            tag: 'fitting',
+            text: 'Pictures below 125 kB have let the buffer shrink. Overload the link again, and then go to exactly 125 kB.',
+          },
+        ],
         solution: [{ type: 'set', slider: 'size', value: 125 }, 12],
       },
       conclusion:
-        'The overload is over, but the delay stays: a buffer empties only while the link has capacity to spare. “Short buffer” could collect only a short delay, so its picture is recent.',
+        'The overload is over, but a long delay stays: a buffer empties only while the link has capacity to spare. “Short buffer” dropped pictures instead, so its picture is recent.',
     },
     {
       id: 'short-is-not-enough',
@@ -105,7 +112,7 @@ export default definePlayground({
         { type: 'slider', slider: 'size' },
         { type: 'slider', slider: 'bandwidth' },
       ],
-      text: 'In “Newest only”, no picture waits for more than a second. Make Sam’s picture 10 s old there anyway.',
+      text: 'In “Newest only”, no picture waits for more than a second. Make Sam’s picture 10 s old there anyway, again and again.',
       hint: 'Set “Bandwidth” to 25 kB/s and “Picture size” to 150 kB. Each picture then takes 6 s to send.',
       needs: [
         { row: 'newest', tag: 'slow-to-send' },

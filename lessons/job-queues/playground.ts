@@ -48,7 +48,7 @@ export default definePlayground({
       guess: {
         facts:
           'The visibility timeout is 2 s. A worker gets a job, works, sends “print”, waits for “ok”, and sends “delete”. Each message takes 0.2 s.',
-        question: 'At which work time does “Timeout only” first print extra books?',
+        question: 'Which of these work times first makes “Timeout only” print extra books?',
         options: ['1.5 s', '2 s', '2.5 s'],
         answer: 0,
       },
@@ -70,7 +70,7 @@ export default definePlayground({
       id: 'the-lost-delete',
       guess: {
         facts:
-          'The work is quick again, and fits into the timeout. Suppose that 30 % of the messages between the queue and the workers get lost.',
+          'The work is quick again, and fits into the timeout. Suppose that 30 % of the messages between queue and workers get lost. Our workers never resend a delete.',
         question: 'How many extra books does “Heartbeats” print, compared with “Timeout only”?',
         options: ['None', 'Half as many', 'About as many'],
         answer: 2,
@@ -91,7 +91,7 @@ export default definePlayground({
       ],
       solution: [{ type: 'set', slider: 'loss', value: 30 }],
       conclusion:
-        'Heartbeats protect a job only while it runs. If its delete gets lost, the finished job looks crashed, and runs again. In the long run, both shops print about as many extra books.',
+        'Heartbeats protect a job only while it runs. If its delete gets lost, the finished job looks crashed, and runs again. With such quick work, both shops print about as many extra books.',
     },
     {
       id: 'only-with-key',

@@ -95,7 +95,7 @@ export default definePlayground({
       ],
       solution: [{ type: 'set', slider: 'loss', value: 5 }],
       conclusion:
-        'About 70 “Parallel” menus are hit, because all 24 messages must arrive. “Batched” needs two messages, and about 10 menus are hit. A real phone would resend, and show those menus late.',
+        'About 70 “Parallel” menus stay incomplete, because all 24 messages must arrive. “Batched” needs only two messages, and about 10 of its menus fail. A real phone would resend, and show those menus late.',
     },
     {
       id: 'needless-hedge',

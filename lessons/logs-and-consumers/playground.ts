@@ -62,7 +62,7 @@ export default definePlayground({
       id: 'safe-and-still-slow',
       guess: {
         facts:
-          'A third group keeps its offset in the database. One refund arrives per second, and handling it takes 1.2 s. The broker still rejects a replaced owner’s commits.',
+          'A third group keeps its offset in the database. Every second brings a refund, which needs 900 ms of work and a 300 ms write. Slow owners are still replaced.',
         question: 'What happens in “Transaction”?',
         options: ['It falls behind', 'It stops paying', 'It pays twice', 'It keeps up'],
         answer: 0,
@@ -72,7 +72,8 @@ export default definePlayground({
       controls: [{ type: 'slider', slider: 'work' }],
       text: 'Slow the work down to 900 ms again, and compare the payments.',
       hint: 'Drag “Work per refund” all the way up, and wait until the broker replaces an owner.',
-      range: { slider: 'work', min: 700 },
+      // Below this, the work and the write alone would keep up with the log.
+      range: { slider: 'work', min: 800 },
       needs: [
         { row: 'transaction', tag: 'right' },
         { row: 'last', tag: 'wrong', isSameRequest: true },

@@ -32,7 +32,7 @@ export default definePlayground({
       id: 'when-polling-is-cheaper',
       guess: {
         facts:
-          'The courier reports about every 6 s. Each whole page costs $1.80, polled or pushed. A 304 costs almost nothing.',
+          'The courier reports about every 6 s. A whole page costs $1.80 per million customers, polled or pushed. A 304 (“not modified”) costs almost nothing.',
         question: 'From which polling interval on is “Poll” the cheaper design?',
         options: ['3 s', '5 s', '7 s', 'Never'],
         answer: 2,
@@ -42,20 +42,21 @@ export default definePlayground({
       controls: [{ type: 'slider', slider: 'poll' }],
       curve: { slider: 'poll', unit: 'per 100 reports' },
       text: 'Poll less and less often, until “Poll” is cheaper.',
-      hint: 'Drag “Poll every” all the way up, and wait for two reports.',
+      hint: 'Drag “Poll every” all the way up, and wait for three reports.',
       range: { slider: 'poll', min: 7 },
       needs: [{ row: 'push', tag: 'right' }],
-      count: 2,
+      // By then, the stage’s last 12 s show only the rare polls.
+      count: 3,
       solution: [{ type: 'set', slider: 'poll', value: 7 }],
       conclusion:
-        '“Poll” is cheaper only once polls are rarer than reports. Its price is that about 40 of 100 reports come late. Push pays once per report, and none is late.',
+        '“Poll” is cheaper only once polls are rarer than reports. But then about 40 of 100 reports are late: they take over 5 s. Push pays once per report, and none is late.',
     },
     {
       id: 'same-page-three-times',
       guess: {
         facts:
           'The phone polls every second, without waiting for its last answer. Suppose that each message between Nora and the tracker takes 1.6 s.',
-        question: 'How often does “Poll + 304” send each new page?',
+        question: 'How many times does “Poll + 304” send each new page?',
         options: ['Once', 'Twice', '4 times', '6 times'],
         answer: 2,
       },
@@ -69,7 +70,7 @@ export default definePlayground({
       needs: [{ row: 'conditional', tag: 'repeated' }],
       solution: [{ type: 'set', slider: 'delay', value: 1600 }],
       conclusion:
-        'At 1600 ms, each page goes out 4 times, because polls that name the old report keep arriving for a whole round trip. Conditional requests still save a third of the bill.',
+        'At 1600 ms, each page goes out 4 times, because this phone doesn’t wait, and keeps naming the old report for a whole round trip. Conditional requests still save a third of the bill here.',
     },
     {
       id: 'repair-a-lost-push',
@@ -96,7 +97,7 @@ export default definePlayground({
         { type: 'heal', link: 'tracker-phone' },
       ],
       conclusion:
-        'The tracker never sent the lost push again. Nora got the report because her phone keeps polling. That safety net is cheap: while pushes arrive, a poll needs only a short answer.',
+        'The tracker didn’t notice that its push was lost. Nora got the report because her phone keeps polling. That safety net is cheap: while pushes arrive, a poll needs only a short answer.',
     },
   ],
 });

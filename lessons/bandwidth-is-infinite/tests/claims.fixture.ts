@@ -10,7 +10,7 @@ export default {
     'no-capacity-to-spare': [
       { quote: 'Never', row: 'long', meter: tooOld, is: [100, 100] },
       {
-        quote: 'but the delay stays: a buffer empties only while the link has capacity to spare',
+        quote: 'but a long delay stays: a buffer empties only while the link has capacity to spare',
         row: 'long',
         meter: tooOld,
         is: [100, 100],

@@ -34,13 +34,13 @@ export default {
     'every-message-is-a-risk': [
       { quote: 'About 70', row: 'parallel', meter: incomplete, is: [61, 80] },
       {
-        quote: 'About 70 “Parallel” menus are hit, because all 24 messages must arrive',
+        quote: 'About 70 “Parallel” menus stay incomplete, because all 24 messages must arrive',
         row: 'parallel',
         meter: incomplete,
         is: [61, 80],
         without: { row: 'batched' },
       },
-      { quote: 'about 10 menus are hit', row: 'batched', meter: incomplete, is: [4, 16] },
+      { quote: 'about 10 of its menus fail', row: 'batched', meter: incomplete, is: [4, 16] },
     ],
     'needless-hedge': [
       {

@@ -26,7 +26,7 @@ export default {
         condition: 'only once polls are rarer than reports',
       },
       {
-        quote: 'Its price is that about 40 of 100 reports come late',
+        quote: 'But then about 40 of 100 reports are late: they take over 5 s',
         row: 'poll',
         meter: late,
         is: [39, 46],
@@ -39,7 +39,7 @@ export default {
       { quote: '4 times', row: 'conditional', meter: paid, is: [715, 745] },
       {
         quote:
-          'At 1600 ms, each page goes out 4 times, because polls that name the old report keep arriving for a whole round trip',
+          'At 1600 ms, each page goes out 4 times, because this phone doesn’t wait, and keeps naming the old report for a whole round trip',
         row: 'conditional',
         meter: paid,
         is: [715, 745],

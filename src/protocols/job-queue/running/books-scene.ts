@@ -8,7 +8,7 @@ import { WORK_TIMER } from '../worker';
 import type { BookFacts } from './books-judge';
 import type { QueueState, StreamMessages, StreamWorkerState } from './roles';
 
-const BOOKS_Y = 156;
+const BOOKS_Y = 166;
 
 function drawQueue({ view, at }: SceneRun): Mark[] {
   const node = 'queue';
@@ -65,7 +65,7 @@ function drawBooks({ printed }: BookFacts, { at }: SceneRun): Mark[] {
 }
 
 export const booksScene: RunningSystem<BookFacts>['scene'] = {
-  size: [380, 168],
+  size: [380, 178],
   place: () => ({
     queue: { at: [49, 70], shape: 'box', size: [92, 100] },
     A: { at: [210, 29], shape: 'circle', size: [46, 46] },

@@ -17,15 +17,17 @@ import {
   TOO_OLD_US,
 } from './explain-feed';
 
-/** A picture's time in the buffer or on the link counts as long from this time on. */
+/** A picture's time in the buffer counts as long from this time on. */
 const LONG_WAIT_US = 5 * second;
+/** Enough to get too old without a queue: a second in the buffer, its own trip, and the next picture's trip. */
+const LONG_TRIP_US = (TOO_OLD_US - second) / 2;
 
 /**
  * Of what Sam sees. `queued`: too old, after a long wait in the buffer. `standing`: also exactly as big as the link
  * carries per second. `slow-to-send`: too old, after a long time on the link, which has lost nothing since. `skipped`:
- * recent, and the picture before it was dropped.
+ * recent, and the picture before it was dropped. `fitting`: recent, and exactly as big as the link carries per second.
  */
-export type FeedTag = Status | 'queued' | 'standing' | 'slow-to-send' | 'skipped';
+export type FeedTag = Status | 'queued' | 'standing' | 'slow-to-send' | 'skipped' | 'fitting';
 
 export interface FeedFacts {
   readonly takenNumber: number;
@@ -60,12 +62,18 @@ export function createFeedJudge(
   };
 
   function listViewTags(picture: Picture, ageUs: Micros): [Status, ...FeedTag[]] {
-    if (ageUs < TOO_OLD_US) return replacements.has(picture) ? ['right', 'skipped'] : ['right'];
+    const isFitting = picture.sendingUs === second;
+    if (ageUs < TOO_OLD_US) {
+      const tags: [Status, ...FeedTag[]] = ['right'];
+      if (replacements.has(picture)) tags.push('skipped');
+      if (isFitting) tags.push('fitting');
+      return tags;
+    }
     const tags: [Status, ...FeedTag[]] = ['wrong'];
     const isQueued = getBufferedUs(picture) >= LONG_WAIT_US;
     if (isQueued) tags.push('queued');
-    if (isQueued && picture.sendingUs === second) tags.push('standing');
-    if (!lost && getTravelUs(picture) >= LONG_WAIT_US) tags.push('slow-to-send');
+    if (isQueued && isFitting) tags.push('standing');
+    if (!lost && getTravelUs(picture) >= LONG_TRIP_US) tags.push('slow-to-send');
     return tags;
   }
 

@@ -141,20 +141,21 @@ function readFeed(trace: readonly Entry[], { bufferSize, dropsOldest }: Params) 
     ];
     const isOld = Number(age) >= 10;
     const isQueued = isOld && bufferedUs >= 5 * second;
+    const isFitting = shown && getBytes(shown.number) === getParam('bytesPerSecond', shown.sent.id);
     const tags = {
       unknown: !shown,
       right: shown && !isOld,
       wrong: isOld,
       queued: isQueued,
-      standing:
-        isQueued && getBytes(Number(shown?.number)) === getParam('bytesPerSecond', Number(shown?.sent.id)),
+      standing: isQueued && isFitting,
       'slow-to-send':
         isOld &&
-        Number(spans['on the link']) >= 5 * second &&
+        Number(spans['on the link']) >= 4.5 * second &&
         !messages.some(
           ({ end }) => end?.type === 'dropped' && end.id > Number(shown?.end?.id) && end.id < id,
         ),
       skipped: shown && !isOld && drops.get(shown.number - 1) === shown.number,
+      fitting: !isOld && isFitting,
     };
     return { claims, tags };
   }
@@ -228,7 +229,7 @@ describe('the judge of the oven’s feed', () => {
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () => {
     checkOutcomes(
       runs,
-      ['unknown', 'right', 'wrong', 'error', 'queued', 'standing', 'slow-to-send', 'skipped'],
+      ['unknown', 'right', 'wrong', 'error', 'queued', 'standing', 'slow-to-send', 'skipped', 'fitting'],
       (run) => {
         const feed = readFeed(run.trace, run.params);
         for (const { node, startUs, status } of listFinalOutcomes(run))
