@@ -11,7 +11,7 @@ import {
   restart,
   set,
 } from '#/engine/running/conformance.fixture';
-import type { KeptOutcome } from '#/engine/running/endless-run';
+import type { EndlessRun, KeptOutcome } from '#/engine/running/endless-run';
 import type { Script } from '#/engine/running/session';
 import {
   type Claim,
@@ -278,7 +278,7 @@ it.each([0, 1, 3, 6, 12])(
 
 it.each([0, 5, 10, 15, 20])('drops %i phones every 10 s, and says whether they fit', (crowd) => {
   const { session } = playScript(herd, DESIGNS.slice(0, 1), [set('crowd', crowd), 30]);
-  const { callCount, rejectedCount } = session.runs[0]?.getMoment().facts as HerdFacts;
+  const { callCount, rejectedCount } = (session.runs[0] as EndlessRun).getMoment().facts as HerdFacts;
   expect(callCount - rejectedCount).toBe(3 * crowd);
   expect(herd.sliders.crowd?.describeLimit?.({ crowd }).isCrossed).toBe(rejectedCount > 0);
 });
