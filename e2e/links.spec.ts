@@ -51,7 +51,7 @@ test('detects a missing page, element and scenario', { tag: '@slow' }, () => {
     'glossary/#missing',
     'lab/#scenario=missing',
     'lab/#s=v2.x',
-    'playground/#paxos',
+    'playground/#isolation',
   ];
   expect(links.filter((link) => isLive(new URL(link, DIST)))).toEqual([]);
 });

@@ -92,6 +92,6 @@ test('a larger size has no steps, and its links and embeds keep it', async () =>
 
 test('a size that a playground lacks opens its lesson’s', async () => {
   await openSite('/playground/#pacelc-7');
-  await expect.poll(listRows).toEqual(['one', 'two', 'yours']);
+  await expect.poll(listRows).toEqual(['one', 'yours']);
   expect(getElement('nav[aria-label=Replicas] [aria-current=true]').textContent).toBe('3');
 });
