@@ -15,7 +15,7 @@ const makesPromises = ({ mutant, guard }: SceneRun['params']) =>
   guard === 'promise' && mutant !== 'promises-nothing' && mutant !== 'skips-prepare';
 
 /** The quotes keep the value from being read as the ballot's sender. */
-const formatProposal = ({ n, value }: Proposal) => `#${n} “${value}”`;
+export const formatProposal = ({ n, value }: Proposal) => `#${n} “${value}”`;
 
 /** Returns the ballot that an acceptor promised before it accepted a lower one, if a restart made it do so. */
 function findForgottenPromise({ params, getRecentEntries }: SceneRun, node: string): number | null {
