@@ -128,12 +128,16 @@ function rejectMisdirected(
   ctx.send(sender, 'wrong address', { from, orderNumber });
 }
 
-function setReadableFields(ctx: OrdersContext, state: ServerState, readableFields: ReadableFields): void {
+export function setReadableFields(
+  ctx: OrdersContext,
+  state: ServerState,
+  readableFields: ReadableFields,
+): void {
   state.readableFields = readableFields;
   ctx.persist('reads', { ...readableFields });
 }
 
-function scheduleDualReadEnd(ctx: OrdersContext): void {
+export function scheduleDualReadEnd(ctx: OrdersContext): void {
   const { dualReadUs } = ctx.params;
   ctx.persist('dual read ends at', ctx.monotonic() + dualReadUs);
   ctx.after('end dual read', dualReadUs);

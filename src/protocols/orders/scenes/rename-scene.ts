@@ -15,7 +15,7 @@ const WIDTH = 400;
 const NAMES = ['address', 'deliverTo'] as const;
 
 /** The old name is grey and the new one blue: in the apps, on the wires and in the kitchen. */
-const FIELDS = {
+export const FIELDS = {
   address: { text: 'address', tone: 'plain', look: 'solid', size: 15 },
   deliverTo: { text: 'deliverTo', tone: 'stored', look: 'solid', size: 15 },
 } as const satisfies Record<AddressField, Token>;
