@@ -75,13 +75,13 @@ export default definePlayground({
       count: 2,
       solution: [{ type: 'set', slider: 'flip', value: 100 }],
       conclusion:
-        'Of the 8 flips, 3 give a valid amount: “3”, “5” or “9”. Checking the format catches only the others. With a MAC, Sam rejects all 8, because he notices the change itself.',
+        'Three flips give a valid amount: “3”, “5” or “9”. A format check misses them, and a real attacker picks one every time. With a MAC, Sam rejects all 8, because he notices any change.',
     },
     {
       id: 'count-the-errors',
       guess: {
         facts:
-          'For half of the orders, the router fakes Sam’s key and orders 9 pizzas. It passes confirmations on. The phone shows an error if it stops, or gets no confirmation.',
+          'For half of the orders, the router fakes Sam’s key and orders 9 pizzas. It passes confirmations on. A rejected key or a missing confirmation shows an error.',
         question: 'Which design shows Nora more errors?',
         options: ['+ MAC', 'Both the same', '+ certificate check'],
         answer: 2,
@@ -100,7 +100,7 @@ export default definePlayground({
       count: 2,
       solution: [{ type: 'set', slider: 'fake', value: 50 }],
       conclusion:
-        'Without the check, the phone shows no error while Sam bakes forged orders. The check’s price is an error for each fake key, and each of those errors is an attack that it stopped.',
+        'Without the check, the phone shows no error while Sam bakes forged orders. With it, each fake key causes an error, and the attack fails. In real systems, an expired certificate causes an error too.',
     },
     {
       id: 'bake-too-late',

@@ -11,15 +11,15 @@ export default {
   steps: {
     'flip-any-bit': [
       { quote: '3 in 8', row: 'encrypted', meter: forged, is: [37, 38] },
-      { quote: 'Of the 8 flips, 3 give a valid amount', row: 'encrypted', meter: forged, is: [37, 38] },
+      { quote: 'Three flips give a valid amount', row: 'encrypted', meter: forged, is: [37, 38] },
       {
-        quote: 'Checking the format catches only the others',
+        quote: 'A format check misses them',
         row: 'encrypted',
         meter: rejected,
         is: [62, 63],
       },
       {
-        quote: 'Sam rejects all 8, because he notices the change itself',
+        quote: 'Sam rejects all 8, because he notices any change',
         row: 'mac',
         meter: rejected,
         is: [99, 101],
@@ -31,13 +31,13 @@ export default {
       { quote: 'the phone shows no error', row: 'mac', meter: failed, is: [0, 0] },
       { quote: 'Sam bakes forged orders', row: 'mac', meter: forged, is: [49, 51] },
       {
-        quote: 'price is an error for each fake key',
+        quote: 'each fake key causes an error',
         row: 'certificate',
         meter: failed,
         is: [49, 51],
         without: { row: 'mac' },
       },
-      { quote: 'an attack that it stopped', row: 'certificate', meter: forged, is: [0, 0] },
+      { quote: 'the attack fails', row: 'certificate', meter: forged, is: [0, 0] },
     ],
     'bake-too-late': [
       { quote: 'can’t stop a delay', row: 'certificate', meter: late, is: [99, 101], equals: 'plain' },
