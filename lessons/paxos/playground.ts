@@ -99,7 +99,7 @@ export default definePlayground({
       ],
       solution: crash,
       conclusion:
-        '“Leader” stopped selling, because Bob’s server proposes only after its timeout for the leader. Then it took over, and sold again. “Random wait” has no leader to replace, and kept selling.',
+        '“Leader” stopped selling, because Bob’s server waited for our 4 s timeout, which outlasts a sale. Then it took over, and sold again. “Random wait” has no leader to replace, and kept selling.',
     },
     {
       id: 'two-leaders',
@@ -116,6 +116,11 @@ export default definePlayground({
           text: 'Both servers lead now. For a duel, each must reach a majority, and Bob must start 200 to 350 ms after Ann.',
         },
         {
+          row: 'leader',
+          tag: 'error',
+          text: 'An unsold seat isn’t enough. For a duel, both servers must lead, and each must reach a majority.',
+        },
+        {
           row: 'at-once',
           tag: 'duel',
           text: 'The timing is right. “Leader” can duel once Bob’s server has missed Ann’s heartbeats for 4 s.',
@@ -126,10 +131,17 @@ export default definePlayground({
         text: 'Two leaders duel. Now get back to one leader, and sell a seat.',
         hint: 'Repair every cut link, so that Bob’s server hears Ann’s heartbeats again.',
         needs: [{ row: 'leader', tag: 'one-leader' }],
+        misses: [
+          {
+            row: 'leader',
+            tag: 'two-leaders',
+            text: 'A seat was sold, but both servers still lead. Bob’s server follows again once it hears a heartbeat.',
+          },
+        ],
         solution: [{ type: 'heal', link: 'ann-bob' }],
       },
       conclusion:
-        'Without heartbeats, both servers led and duelled. Even then, no seat was sold twice: Paxos is safe with any number of leaders. A single leader is for progress, and now the seats sell again.',
+        'Without heartbeats, both servers led and duelled. Even then, no seat was sold twice: Paxos is safe with any number of leaders. A single leader prevents duels, and now the seats sell again.',
     },
   ],
 });

@@ -37,7 +37,7 @@ export default {
       { quote: 'Only Leader', row: 'leader', ...allUnsold, is: [1, 2] },
       {
         quote:
-          'because Bob’s server proposes only after its timeout for the leader. Then it took over, and sold again',
+          'because Bob’s server waited for our 4 s timeout, which outlasts a sale. Then it took over, and sold again',
         row: 'leader',
         ...allUnsold,
         is: [1, 2],

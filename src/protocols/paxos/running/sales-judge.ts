@@ -30,6 +30,8 @@ interface Sale {
   /** The proposer of each ballot. */
   readonly ballots: (string | null)[];
   closedCount: number;
+  /** The server that became leader after the sale had begun. */
+  lateLeader?: Server;
 }
 
 const REJECTED = 'was rejected for a higher ballot';
@@ -40,7 +42,11 @@ const isDropped = ({ end }: LoggedMessage) => end?.type === 'dropped';
 const isRejection = ({ sent, end }: LoggedMessage) => sent.kind === 'rejection' && end?.type === 'delivered';
 
 /** Says why one server got no name chosen. */
-function describeFailure({ messages, crashes }: Sale, server: Server, isFollower: boolean): string {
+function describeFailure(
+  { messages, crashes, lateLeader }: Sale,
+  server: Server,
+  isFollower: boolean,
+): string {
   const own = messages.filter((message) => isWith(message, server));
   if (own.some((message) => message.sent.kind === 'open' && isDropped(message)))
     return 'was down when the sale began';
@@ -48,7 +54,8 @@ function describeFailure({ messages, crashes }: Sale, server: Server, isFollower
   if (isFollower) return 'was a follower, which doesn’t propose';
   const missed = ACCEPTORS.filter((node) => own.some((other) => isWith(other, node) && isDropped(other)));
   if (missed.length > 1) return `lost contact with ${formatList(missed)}`;
-  return own.some(isRejection) ? REJECTED : 'ran out of time';
+  if (own.some(isRejection)) return REJECTED;
+  return server === lateLeader ? 'took over during the sale, and ran out of time' : 'ran out of time';
 }
 
 export function createSalesJudge(
@@ -132,13 +139,15 @@ export function createSalesJudge(
       if (entry.type === 'invoked') {
         sale = { invoked: entry, messages: [], acceptances: [], crashes: [], ballots: [], closedCount: 0 };
       }
-      if (entry.type === 'timer fired' && entry.name === 'takeover') leads.bob = true;
+      const isTakeover = entry.type === 'timer fired' && entry.name === 'takeover';
+      if (isTakeover) leads.bob = true;
       if (entry.type === 'restarted' && node === 'ann') leads.ann = hasLeader;
       if (entry.type === 'crashed' && (node === 'ann' || node === 'bob')) {
         leads[node as Server] = false;
         if (sale?.closedCount === 0) sale.crashes.push(entry);
       }
       if (!sale) return;
+      if (isTakeover) sale.lateLeader = 'bob';
       if (message) onMessage(sale, message);
       if (entry.type === 'persisted' && entry.key === 'ballot') {
         sale.ballots.push(node);

@@ -34,6 +34,7 @@ const SCRIPTS: readonly Script[] = [
   [crash('S1'), cut('ann-S2'), cut('bob-S3'), 3],
   [1.3, crash('ann'), 0.1, restart('ann'), 0.3, crash('ann'), 4],
   [set('bob', 270), 1.6, crash('bob'), 1],
+  [0.8, crash('ann'), 4],
 ];
 const runs = playRuns(sales, DESIGNS, 24, SCRIPTS);
 
@@ -142,6 +143,9 @@ it('says only what the raw trace shows, in its tags, numbers and sentences', () 
       const follows =
         run.params.hasLeader &&
         !(leaders.includes('bob') && prepares.some(({ sent }) => sent.from === 'bob'));
+      const hasTakenOver = past.some(
+        (e) => e.type === 'timer fired' && e.name === 'takeover' && e.at >= startUs,
+      );
       const isFit = (name: string) => !wasDown(name) && !hasCrashed(name) && listMissed(name).length < 2;
       const isDuel = !follows && ['Ann', 'Bob'].every((name) => isFit(name) && isRejected(name));
       const soldTags = [
@@ -176,8 +180,11 @@ it('says only what the raw trace shows, in its tags, numbers and sentences', () 
           ),
           claim('(\\w+)’s server was rejected for a higher ballot', isRejected),
           claim(
-            '(\\w+)’s server ran out of time',
-            (name) => isFit(name) && prepares.some(({ sent }) => sent.from === name.toLowerCase()),
+            '(\\w+)’s server (took over during the sale, and |)ran out of time',
+            (name, late) =>
+              isFit(name) &&
+              prepares.some(({ sent }) => sent.from === name.toLowerCase()) &&
+              Boolean(late) === (name === 'Bob' && hasTakenOver),
           ),
         ],
       };
