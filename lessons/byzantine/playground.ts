@@ -109,7 +109,7 @@ export default definePlayground({
       ],
       solution: [letALie, { type: 'set', slider: 'delay', value: 95 }],
       followUp: {
-        text: '“Four servers” agree, but do they ever pay? Let nobody lie, and keep the reports late.',
+        text: '“Four servers” agree here, but do they ever pay? Let nobody lie, and keep the reports late.',
         hint: 'Set “Lying server” to none, and leave the delay at 95 ms or more.',
         range: { slider: 'liar', max: 0 },
         needs: [{ row: 'four', tag: 'refused' }],
@@ -117,7 +117,7 @@ export default definePlayground({
         solution: [{ type: 'set', slider: 'liar', value: 0 }],
       },
       conclusion:
-        'Both designs need reports on time. Without them, a lying A splits “Three, signed”. “Four servers” agree, but never pay, because two missing reports outvote even an honest A.',
+        'With all reports late, a lying A splits “Three, signed”. “Four servers” never pay, because two missing reports outvote even an honest A. If only some reports are late, “Four servers” can split too.',
     },
     {
       id: 'split-without-a-liar',

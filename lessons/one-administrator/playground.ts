@@ -7,7 +7,7 @@ const updated = { type: 'slider', slider: 'updated' } as const;
 const restore = { type: 'action', action: 'restore' } as const;
 const setUpdated = (value: number) => ({ type: 'set', slider: 'updated', value }) as const;
 const removedAfterAll =
-  'Sam removed “address” when no old phone was left. Leave one phone old, and then bring back “address”.';
+  'Sam removed “address” when no old phone was left. Bring it back, and then leave one phone old.';
 
 export default definePlayground({
   system: rollout,
@@ -47,7 +47,7 @@ export default definePlayground({
       guess: {
         facts:
           'All five phones order equally often. They update one by one, over several days. With “No overlap”, Sam switches names together with the third phone.',
-        question: 'On the worst day, how many addresses does “No overlap” lose?',
+        question: 'On the worst day, what share of addresses does “No overlap” lose?',
         options: ['None', '20 %', '40 %', '60 %'],
         answer: 2,
       },
@@ -65,7 +65,7 @@ export default definePlayground({
       count: 2,
       solution: [setUpdated(3)],
       conclusion:
-        'With 2 or 3 of our five phones updated, “No overlap” loses 40 % of the addresses, because Sam reads only one name. Losses go on until all phones agree. “Expand only” loses none.',
+        '“No overlap” loses addresses until all phones agree, because Sam reads only one name. At worst, it loses 40 % with our five phones, and about half with many phones. “Expand only” loses none.',
     },
     {
       id: 'the-last-old-phone',
@@ -87,6 +87,11 @@ export default definePlayground({
         { row: 'check', tag: 'right', isSameRequest: true },
       ],
       misses: [
+        {
+          row: 'check',
+          tag: 'rolled-back',
+          text: 'All phones had updated, and then one went back. That hurts both designs, and is another problem. Bring back “address”.',
+        },
         { row: 'check', tag: 'contracted', text: removedAfterAll },
         { row: 'count', tag: 'rolled-back', node: 'phone5', text: removedAfterAll },
       ],
@@ -111,7 +116,7 @@ export default definePlayground({
         solution: [{ type: 'act', action: 'restore' }],
       },
       conclusion:
-        'A rollback is harmless while Sam reads both names, but not after he has removed “address”. Contract only when no team needs to go back, and keep that step easy to undo.',
+        'A phone’s rollback is harmless while Sam reads both names, but not after he has removed “address”. Contract only when no team needs to go back, and keep that step easy to undo.',
     },
   ],
 });

@@ -36,19 +36,27 @@ export default {
         without: { script: [letALie, setDelay(70)] },
       },
       {
-        quote: '“Four servers” agree',
+        quote: 'With all reports late',
         script: [letALie, setDelay(95)],
         row: 'four',
         meter: split,
         is: [0, 0],
       },
       {
-        quote: 'but never pay, because two missing reports outvote even an honest A',
+        quote: 'never pay, because two missing reports outvote even an honest A',
         script: [setDelay(95)],
         row: 'four',
         meter: refused,
         is: ALL_PAYMENTS,
         without: { script: [setDelay(70)] },
+      },
+      {
+        quote: 'If only some reports are late, “Four servers” can split too',
+        // The slider delays all reports. To its receiver, a report on a cut link is the same as a late one.
+        script: [letALie, { type: 'cut', link: 'B-C' }],
+        row: 'four',
+        meter: split,
+        is: ALL_PAYMENTS,
       },
     ],
     'split-without-a-liar': [

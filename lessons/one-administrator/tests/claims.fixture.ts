@@ -10,8 +10,7 @@ export default {
     halfway: [
       { quote: '40 %', row: 'switch', meter, is: [40, 40] },
       {
-        quote:
-          'With 2 or 3 of our five phones updated, “No overlap” loses 40 % of the addresses, because Sam reads only one name',
+        quote: 'because Sam reads only one name. At worst, it loses 40 % with our five phones',
         script: [setUpdated(2)],
         row: 'switch',
         meter,
@@ -19,7 +18,7 @@ export default {
         without: { row: 'expand' },
       },
       {
-        quote: 'Losses go on until all phones agree',
+        quote: 'loses addresses until all phones agree',
         script: [setUpdated(4)],
         row: 'switch',
         meter,
@@ -64,7 +63,7 @@ export default {
         is: [20, 20],
         without: { script: [setUpdated(5), 3, setUpdated(4)] },
       },
-      { quote: 'A rollback is harmless', script: lateRollback, row: 'expand', meter, is: [0, 0] },
+      { quote: 'A phone’s rollback is harmless', script: lateRollback, row: 'expand', meter, is: [0, 0] },
       { quote: 'easy to undo', row: 'check', meter, is: [0, 0] },
     ],
   },

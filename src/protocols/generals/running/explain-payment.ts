@@ -61,9 +61,12 @@ function describeVersion({ sender, message, order }: Version): string {
   return `nothing ${source} (${message.end?.type === 'dropped' ? 'cut link' : 'too late'})`;
 }
 
+/** A lie that hasn't arrived explains nothing. */
 function listLies({ pays, messages }: Payment): string[] {
-  return messages.flatMap(({ sent: { from, to }, subject, trigger }) =>
-    subject.pays === (trigger?.subject.pays ?? pays) ? [] : `server ${from} lied to ${to}, and `,
+  return messages.flatMap(({ sent: { from, to }, subject, trigger, end }) =>
+    end?.type === 'delivered' && subject.pays !== (trigger?.subject.pays ?? pays)
+      ? `server ${from} lied to ${to}, and `
+      : [],
   );
 }
 

@@ -17,6 +17,14 @@ const fourGeneralsScene = createGeneralsScene(HEIGHT);
  * the centres of A, B and C, so that their bodies cover D's links.
  */
 const HIDDEN_PLACE: NodePlace = { at: [WIDTH / 2, 96.5], shape: 'none', size: [174, 133] };
+/** A stage's text alternative names every node that has a place. */
+const HIDDEN_NOTE: Mark = {
+  type: 'text',
+  node: 'D',
+  at: HIDDEN_PLACE.at,
+  text: '',
+  alt: 'not in this design',
+};
 
 function nameVersion(order: Order | null | undefined) {
   if (!order) return { text: 'none', tone: 'failed' } as const;
@@ -113,6 +121,7 @@ export const paymentsScene: RunningSystem<PaymentFacts>['scene'] = {
     return [
       ...drawCommander(facts, run),
       ...servers.flatMap((server) => drawLieutenant(facts, run, server, servers)),
+      ...(run.view.params.hasFourthServer ? [] : [HIDDEN_NOTE]),
     ];
   },
   drawMessage: fourGeneralsScene.drawMessage,

@@ -93,7 +93,7 @@ function readOrder(own: readonly Entry[], snapshot: RunSnapshot) {
   const claims = [
     claim('[Ss]erver (.) lied to (.), and', (from, to) => {
       const truth = from === 'A' ? intent : getSent('A', from)?.pays;
-      return getSent(from, to)?.pays === !truth;
+      return getSent(from, to)?.pays === !truth && find(from, to)?.fate === 'delivered';
     }),
     claim('(.) had (.+), so it (paid|didn’t pay)', (id, versions, action) => {
       witness = id;
