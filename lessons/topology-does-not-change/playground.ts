@@ -85,7 +85,7 @@ export default definePlayground({
       needs: [{ row: 'cache', tag: 'current-drain' }],
       solution: [{ type: 'set', slider: 'drain', value: 2 }],
       conclusion:
-        'About 6 of 100 remain, because about half of the stale copies expire during the drain, and the rest soon after. Saving the last few orders takes two kitchens for more than a whole TTL.',
+        'About 6 of 100 remain, because the drain leaves about half as many stale copies, for half as long. Saving the last few orders takes two kitchens for more than a whole TTL.',
     },
     {
       id: 'close-too-early',
@@ -96,21 +96,26 @@ export default definePlayground({
         { type: 'slider', slider: 'pause' },
       ],
       text: 'Why not just close when the orders stop? Make “drain until quiet” lose an order that the fixed drain of 5 s saves.',
-      hint: 'Let each phone order every 2.1 s, with a TTL of 4 s or more. Then wait until Sam moves.',
+      hint: 'Let each phone order every 2.1 s, with a TTL of 4 s or more. It can take a few moves.',
       needs: [
         { row: 'quiet', tag: 'wrong' },
         { row: 'cache', tag: 'right', isSameRequest: true },
       ],
       misses: [
         {
+          row: 'quiet',
+          tag: 'short-ttl',
+          text: 'With a TTL of 1 s, the old copies expire about when the kitchen can first close. Try a longer TTL.',
+        },
+        {
           row: 'cache',
           tag: 'wrong',
-          text: 'A copy has outlasted the fixed drain. The other kitchen closes early only if it hears nothing for a second.',
+          text: 'An old address has outlasted the fixed drain. “Drain until quiet” closes early only after 1 s without orders.',
         },
       ],
       solution: [{ type: 'set', slider: 'pause', value: 2100 }],
       conclusion:
-        'The kitchen closed too early, because a phone with the old address was between two orders. The fixed drain saved that order. So first wait for the TTL plus the delays, and only then for silence.',
+        '“Drain until quiet” closed too early, because a phone with the old address was between two orders. The fixed drain saved that order. Combine them: drain for the TTL plus delays, then wait for silence.',
     },
   ],
 });

@@ -31,7 +31,7 @@ export default {
       { quote: 'about 20 of 100 orders', script: drain(0), row: 'cache', meter: wrong, is: [17, 23] },
       { quote: 'About 6', row: 'cache', meter: wrong, is: [5, 7] },
       {
-        quote: 'About 6 of 100 remain, because about half of the stale copies expire during the drain',
+        quote: 'About 6 of 100 remain, because the drain leaves about half as many stale copies',
         row: 'cache',
         meter: wrong,
         is: [5, 7],
@@ -42,11 +42,23 @@ export default {
     ],
     'close-too-early': [
       {
-        quote: 'The kitchen closed too early, because a phone with the old address was between two orders',
+        quote:
+          '“Drain until quiet” closed too early, because a phone with the old address was between two orders',
         row: 'quiet',
         meter: wrong,
         is: [5, 20],
         without: { script: [] },
+      },
+      {
+        quote: 'drain for the TTL plus delays',
+        script: [
+          { type: 'set', slider: 'pause', value: 2100 },
+          { type: 'set', slider: 'ttl', value: 8 },
+          ...drain(9),
+        ],
+        row: 'cache',
+        meter: wrong,
+        is: [0, 0],
       },
       { quote: 'The fixed drain saved that order', row: 'cache', meter: wrong, is: [0, 0] },
     ],

@@ -6,14 +6,20 @@ import type { Entry, Micros, Params } from '#/engine/sim';
 import { getTimeoutTimerName } from '../../app';
 import type { OrderId } from '../../types';
 import { type Departure, explainOrder, type Order } from './explain-order';
+import { QUIET_US } from './roles';
 
-/** `current-drain`: a wrong order met a drain of the length that is set now. A drain keeps the length with which it began. */
-export type MoveTag = Status | 'current-drain';
+/**
+ * `current-drain`: a wrong order met a drain of the length that is set now. A drain keeps the length with which it began.
+ * `short-ttl`: the TTL that is set now is no longer than the silence that closes a kitchen.
+ */
+export type MoveTag = Status | 'current-drain' | 'short-ttl';
 
 export interface MoveFacts {
   readonly lookupCount: number;
   /** The sum of all drains that have ended. */
   readonly drainedUs: Micros;
+  /** Only while a kitchen drains. */
+  readonly drainingSinceUs: Micros | null;
 }
 
 interface Phone {
@@ -35,7 +41,8 @@ export function createMovesJudge(
   const phones = new Map<string, Phone>();
   const departures = new Map<string, Departure>();
   let drainUs = 0;
-  let facts: MoveFacts = { lookupCount: 0, drainedUs: 0 };
+  let isTtlShort = false;
+  let facts: MoveFacts = { lookupCount: 0, drainedUs: 0, drainingSinceUs: null };
 
   function getPhone(node: string): Phone {
     const phone = phones.get(node) ?? { orderCount: 0, openOrders: new Map() };
@@ -51,6 +58,7 @@ export function createMovesJudge(
     const { invoked, departure } = order;
     const isCurrent = status === 'wrong' && departure && departure.closedUs - departure.movedUs === drainUs;
     const tags: MoveTag[] = isCurrent ? [status, 'current-drain'] : [status];
+    if (isTtlShort) tags.push('short-ttl');
     const explain = explainOrder(order, status, params.closesWhenQuiet === true);
     report({ id: invoked.op, node, startUs: invoked.at, endUs, status, listTags: () => tags, explain });
   }
@@ -93,7 +101,7 @@ export function createMovesJudge(
     if (order) decide(node, name, order.message ? 'unknown' : 'error', at);
     if (name !== 'close' || !departure) return;
     departures.set(node, { ...departure, closedUs: at });
-    facts = { ...facts, drainedUs: facts.drainedUs + at - departure.movedUs };
+    facts = { ...facts, drainedUs: facts.drainedUs + at - departure.movedUs, drainingSinceUs: null };
   }
 
   function onEntry(entry: Entry): void {
@@ -101,17 +109,18 @@ export function createMovesJudge(
     const node = entry.node ?? '';
     if (message) onMessage(message);
     else if (entry.type === 'timer fired') onTimer(node, entry.name, entry.at);
+    else if (entry.type === 'timer set' && entry.name === 'close')
+      facts = { ...facts, drainingSinceUs: facts.drainingSinceUs ?? entry.at };
     else if (entry.type === 'persisted' && entry.key === 'moved at')
       departures.set(node, { movedUs: entry.at, closedUs: entry.at });
     else if (entry.type === 'invoked') {
       const phone = getPhone(node);
       phone.openOrders.set(getTimeoutTimerName(++phone.orderCount), { invoked: entry });
-    } else if (
-      entry.type === 'command' &&
-      entry.command.verb === 'set' &&
-      entry.command.param === 'gracePeriodUs'
-    )
-      drainUs = Number(entry.command.value);
+    } else if (entry.type === 'command' && entry.command.verb === 'set') {
+      const { param, value } = entry.command;
+      if (param === 'gracePeriodUs') drainUs = Number(value);
+      else if (param === 'addressTtlUs') isTtlShort = Number(value) <= QUIET_US;
+    }
   }
 
   return { onEntry, getFacts: () => facts };

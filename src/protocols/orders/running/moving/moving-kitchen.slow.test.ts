@@ -32,7 +32,7 @@ const runs = playRuns(system, DESIGNS, 16, [
   [set('drain', 0), 20, set('drain', 2), 20, set('pause', 2100), 40],
   [5.75, cut('ben-book'), 8, heal('ben-book'), 12],
   [5, crash('book'), 8, restart('book'), 20],
-  [set('ttl', 8), set('delay', 600), 40, set('drain', 10), 40],
+  [set('ttl', 8), set('delay', 600), 40, set('drain', 10), 40, set('ttl', 1), 4],
   [...flicker('ben-new'), ...flicker('ben-old'), 12],
 ]);
 
@@ -44,6 +44,9 @@ function createOracle({ trace, params }: PlayedRun) {
   const messages = traceMessages(trace);
   const calls = trace.filter((entry) => entry.type === 'invoked');
   const [moves, closings] = [trace.filter(isMove), trace.filter(isClosing)];
+  const drains = moves.filter(({ event }) =>
+    trace.some((entry) => entry.event === event && entry.type === 'timer set' && entry.name === 'close'),
+  );
   const ofKind = (kind: string) => messages.filter(({ sent }) => sent.kind === kind);
   const [lookups, addresses, orders] = [ofKind('lookup'), ofKind('address'), ofKind('order')];
   const findReply = (message?: TracedMessage) =>
@@ -76,6 +79,14 @@ function createOracle({ trace, params }: PlayedRun) {
         entry.command.verb === 'set' &&
         entry.command.param === 'gracePeriodUs',
     );
+    const isPast = ({ event }: Entry) => event <= moment.view.index;
+    const ttl = trace.findLast(
+      (entry) =>
+        isPast(entry) &&
+        entry.type === 'command' &&
+        entry.command.verb === 'set' &&
+        entry.command.param === 'addressTtlUs',
+    );
     const isWrong = answer?.sent.kind === 'wrong address';
     const isBaked = answer?.sent.kind === 'confirmation';
     const tags = {
@@ -88,15 +99,17 @@ function createOracle({ trace, params }: PlayedRun) {
         setting?.type === 'command' &&
         setting.command.verb === 'set' &&
         setting.command.value === drainUs,
+      'short-ttl': ttl?.type === 'command' && ttl.command.verb === 'set' && ttl.command.value === 1e6,
     };
 
-    const isPast = ({ event }: Entry) => event <= moment.view.index;
     const drainedUs = sum(
-      closings.filter(isPast),
-      (entry) => entry.at - Number(moves.findLast((other) => other.id < entry.id)?.at),
+      drains.filter(isPast),
+      ({ id, at }) => Math.min(closings.find((entry) => entry.id > id)?.at ?? Infinity, moment.view.at) - at,
     );
     expect(
-      ['lookups', 'drained'].map((gauge) => system.gauges[gauge]?.read(moment.facts as MoveFacts, 0).value),
+      ['lookups', 'drained'].map(
+        (gauge) => system.gauges[gauge]?.read(moment.facts as MoveFacts, moment.view.at).value,
+      ),
     ).toEqual([lookups.filter(({ sent }) => isPast(sent)).length, Math.round(drainedUs / 1e6)]);
 
     const isAddressed = (name: string, to: string) =>
@@ -173,5 +186,5 @@ describe('the judge of a moving kitchen', () => {
   });
 
   it('says only what the raw trace shows, in its outcomes, tags, numbers and sentences', () =>
-    checkOutcomes(runs, ['right', 'wrong', 'error', 'unknown', 'current-drain'], createOracle));
+    checkOutcomes(runs, ['right', 'wrong', 'error', 'unknown', 'current-drain', 'short-ttl'], createOracle));
 });

@@ -89,7 +89,11 @@ export const movingKitchen: RunningSystem<MoveFacts, MoveTag> = {
   actions: {},
   gauges: {
     lookups: { isTotal: true, read: ({ lookupCount }) => readCount(lookupCount) },
-    drained: { isTotal: true, read: ({ drainedUs }) => readCount(Math.round(drainedUs / second)) },
+    drained: {
+      isTotal: true,
+      read: ({ drainedUs, drainingSinceUs }, nowUs) =>
+        readCount(Math.round((drainedUs + nowUs - (drainingSinceUs ?? nowUs)) / second)),
+    },
   },
   sliders: {
     drain: { label: 'Fixed drain', min: 0, max: 10, defaultValue: 5, ...inSeconds('gracePeriodUs') },
