@@ -115,7 +115,7 @@ function createOracle({ trace, params }: PlayedRun) {
     const isAddressed = (name: string, to: string) =>
       NODES[name] === node &&
       NODES[to] === street &&
-      (address?.sent.body as { address: string }).address === street;
+      (address?.sent.body as { address: string } | undefined)?.address === street;
     const claims = [
       claim('(\\w+)’s phone had no address', (name) => NODES[name] === node && lookup),
       claim('Its lookup hit the cut link', () => lookup?.fate === 'cut'),

@@ -55,7 +55,7 @@ export function readResult(order: Order, completed: EntryOf<'completed' | 'late'
   const isOpen = !getBody(own)?.isEncrypted && (mask > 0 || heldUs > 0);
   return {
     isKeyFaked,
-    flippedBit: mask && 8 - Math.log2(mask),
+    flippedBit: mask && 9 - mask.toString(2).length,
     heldUs,
     isCardRead: forwarded !== undefined && (isKeyFaked || isOpen),
     isSent: own !== undefined,
