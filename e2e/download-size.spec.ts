@@ -14,7 +14,7 @@ const BUDGET_KB = {
   fonts: 180,
   preloadedFonts: 90,
   /** A lesson adds its text for the search, and a scene. */
-  offline: 1830 + 7 * lessonSlugs.length,
+  offline: 1835 + 7 * lessonSlugs.length,
 };
 
 const dist = fileURLToPath(new URL('../dist/', import.meta.url));

@@ -92,7 +92,7 @@ export default definePlayground({
       needs: [{ row: 'write-fence', node: 'nora', tag: 'error' }],
       solution: [set('freeze', 2400)],
       followUp: {
-        text: 'Both fences held. Now find a freeze that gets past “Write fence”.',
+        text: 'Both fences held. Now shorten the freeze, until it gets past “Write fence”.',
         hint: 'Set “A’s freeze” to 1.6 s. A’s booking then arrives between B’s read and B’s booking.',
         range: { slider: 'freeze', min: 1200, max: 1800 },
         needs: [{ row: 'write-fence', tag: 'wrong' }],

@@ -54,6 +54,12 @@ function describeGuess({ options, answer }: Guess, guess: number | null): string
     : `Not “${options[guess]}”, but “${options[answer]}”.`;
 }
 
+function formatTask(step: Step, index: number): string {
+  const tasks = listTasks(step);
+  const text = tasks[index]?.text ?? '';
+  return tasks.length > 1 ? `Part ${index + 1} of ${tasks.length}: ${text}` : text;
+}
+
 /** The question, the challenge or the conclusion. */
 export function Question({ player, intro }: { player: PlaygroundPlayer; intro: string | undefined }) {
   const progress = useStore(player.store, (state) => state.progress);
@@ -65,7 +71,7 @@ export function Question({ player, intro }: { player: PlaygroundPlayer; intro: s
     if (progress.isDone) return [step.guess && describeGuess(step.guess, progress.guess), step.conclusion];
     return step.guess
       ? [[intro, step.guess.facts].filter(Boolean).join(' '), step.guess.question]
-      : [intro, step.text];
+      : [intro, formatTask(step, progress.taskIndex)];
   }
   const [lead, main] = getTexts();
   const isRead = !progress?.isDone && (hasStarted || typeof progress?.guess === 'number');
@@ -82,15 +88,16 @@ function getPrompt(
   { taskIndex, missing, isWatching, isHurrying }: StepProgress,
   isPaused: boolean,
 ): string {
-  if (missing) return missing;
+  // A hint of the first part mustn't look like the whole step.
+  if (missing) return step.guess && step.followUp ? `Part ${taskIndex + 1} of 2: ${missing}` : missing;
   if (isWatching && isPaused) return 'The run is paused. Step through it, or run it.';
   const task = listTasks(step)[taskIndex];
   // Without a range, nothing says that the slider's value is enough.
-  if (step.curve && !task?.range) return task?.text ?? '';
+  if (step.curve && !task?.range) return formatTask(step, taskIndex);
   if (isHurrying) return 'It takes a moment to show, so the run now goes faster.';
   if (isWatching)
     return step.guess ? 'Now leave it like that, and watch.' : 'Watch what happens, or change more.';
-  return step.guess || taskIndex > 0 ? (task?.text ?? '') : '';
+  return step.guess ? formatTask(step, taskIndex) : '';
 }
 
 interface PromptProps {
