@@ -53,12 +53,25 @@ function drawSteps(seed: number): Script {
   return [...start, ...steps.map(round), REPAIR, STOP, 6];
 }
 
-const FLOUR_RACE = [CUT, act('kim-deletes'), 1, act('sam-deletes'), 1, act('sam-adds'), 1];
+const FLOUR_RACE = [CUT, act('kim-deletes'), 1, act('sam-deletes'), 1, act('sam-re-adds'), 1];
 /** Races that random play seldom finds. */
 const RACES = [
   [STOP, ...FLOUR_RACE, HEAL, 3],
-  [STOP, CUT, act('sam-deletes'), 1, act('sam-adds'), 0.5, act('kim-deletes'), 0.5, HEAL, 3],
-  [STOP, CUT, act('kim-deletes'), 1, act('kim-adds'), 1, act('sam-deletes'), 1, act('sam-adds'), 1, HEAL, 3],
+  [STOP, CUT, act('sam-deletes'), 1, act('sam-re-adds'), 0.5, act('kim-deletes'), 0.5, HEAL, 3],
+  [
+    STOP,
+    CUT,
+    act('kim-deletes'),
+    1,
+    act('kim-re-adds'),
+    1,
+    act('sam-deletes'),
+    1,
+    act('sam-re-adds'),
+    1,
+    HEAL,
+    3,
+  ],
   [CUT, 3, STOP, 30, HEAL, 3],
   [STOP, CUT, act('kim-deletes'), 1, crash('K'), HEAL, restart('K'), 3],
   [STOP, set('delay', 3000), act('kim-deletes'), 0.25, set('delay', 250), 3],
@@ -452,6 +465,14 @@ it('counts a deletion as undone if one deletes and adds again, and the other del
   expect([run.wrongCount, getConvergedItems(run.getMoment().view)]).toEqual([1, ['cheese', 'flour', 'ham']]);
   const undone = runs.flatMap(listFinalOutcomes).find(({ status }) => status === 'wrong');
   expect(undone?.explain().text).toMatch(/^Kim deleted flour.*price of never losing an addition\.$/);
+});
+
+it('keeps the flour that Sam re-adds while Kim deletes it, although he still had it', () => {
+  const script = [CUT, 1, act('kim-deletes'), 1, act('sam-re-adds'), 1, REPAIR, 8, STOP, 3];
+  for (const run of play(script, [COMBINE, COMBINE_AND_RESEND]).session.runs) {
+    expect(getConvergedItems(run.getMoment().view)).toContain('flour');
+    expect([run.wrongCount, readGauge('differences', run.getMoment())]).toEqual([1, 0]);
+  }
 });
 
 it('says that the resend timer is crossed exactly where the delay makes a phone resend', () => {

@@ -49,6 +49,12 @@ function listEdits(gap: number, editsPerMinute: number, count: number): Request[
 
 const createAction = (label: string, request: Request): Action<ListFacts> => ({ label, requests: [request] });
 
+/** Deletes first, because a phone skips the addition of an item that it has. That would race with no deletion. */
+const createReAddition = (phone: Phone): Action<ListFacts> => ({
+  label: `${getOwnerName(phone)} re-adds flour`,
+  requests: [remove(OWNERS[phone], 'flour'), add(OWNERS[phone], 'flour')],
+});
+
 const formatSeconds = (durationMs: number): string => `${durationMs / 1000} s`;
 
 const listDifferences = ({ K, S }: ListFacts): string[] =>
@@ -145,8 +151,8 @@ export const shoppingList: RunningSystem<ListFacts, ListTag> = {
   actions: {
     'kim-deletes': createAction('Kim deletes flour', remove('kim', 'flour')),
     'sam-deletes': createAction('Sam deletes flour', remove('sam', 'flour')),
-    'sam-adds': createAction('Sam adds flour', add('sam', 'flour')),
-    'kim-adds': createAction('Kim adds flour', add('kim', 'flour')),
+    'sam-re-adds': createReAddition('S'),
+    'kim-re-adds': createReAddition('K'),
   },
   sliders: {
     delay: {
@@ -201,7 +207,7 @@ export const listWithTombstones: RunningSystem<ListFacts, ListTag> = {
     },
   },
   actions: {
-    'sam-re-adds': { label: 'Sam re-adds flour', requests: [remove('sam', 'flour'), add('sam', 'flour')] },
+    'sam-re-adds': createReAddition('S'),
     'kim-deletes': createAction('Kim deletes flour', remove('kim', 'flour')),
   },
 };
