@@ -62,8 +62,8 @@ export default definePlayground({
       guess: {
         facts:
           'All clocks are right, and an order starts every 200 ms. Three messages carry the counter from Shop to Payment, to Kitchen, and back to Shop.',
-        question: 'From which message delay does “Lamport clock” list newer lines above older lines?',
-        options: ['About 70 ms', 'About 200 ms', 'Never'],
+        question: 'At which delay does “Lamport clock” start to list newer lines above older ones?',
+        options: ['60 to 80 ms', '120 to 140 ms', 'Never'],
         answer: 0,
       },
       rows: ['lamport', 'wall'],

@@ -33,8 +33,8 @@ export default {
       },
     ],
     'out-of-time-order': [
-      { quote: 'About 70 ms', script: [set('delay', 60)], row: 'lamport', meter: outOfTime, is: [0, 0] },
-      { quote: 'About 70 ms', row: 'lamport', meter: outOfTime, is: [99, 100] },
+      { quote: '60 to 80 ms', script: [set('delay', 60)], row: 'lamport', meter: outOfTime, is: [0, 0] },
+      { quote: '60 to 80 ms', row: 'lamport', meter: outOfTime, is: [99, 100] },
       {
         quote: 'over 200 ms, newer lines can come first',
         script: [set('delay', 160)],

@@ -11,6 +11,7 @@ import {
 } from '#/engine/running/trace-oracle.fixture';
 import type { Entry, Params } from '#/engine/sim';
 import { logicalClocks } from '..';
+import { formatLineStamp } from '../scene';
 import { findMissingLines, mergedLogSpec } from '../spec';
 import type { LogLine } from '../types';
 import { foodShop } from './food-shop';
@@ -66,7 +67,8 @@ function createOracle(trace: readonly Entry[], params: Params) {
     const aboveOwn = inversions.filter(([line, other]) => line.node === other.node);
     const aboveCause = inversions.filter(([line, other]) => own[own.indexOf(line) - 1] === other);
     const aboveEarlier = inversions.filter(([line, other]) => other.at < line.at);
-    const unfinished = dropped ? 'unknown' : 'right';
+    const finished = aboveEarlier.length > 0 ? 'unsynced' : 'right';
+    const unfinished = dropped ? 'unknown' : finished;
     const status = aboveOwn.length + aboveCause.length > 0 ? 'wrong' : unfinished;
 
     /** The pair that the text's first sentence about two lines has named. */
@@ -80,7 +82,7 @@ function createOracle(trace: readonly Entry[], params: Params) {
     };
     const checkName = (name: string, node: string | undefined) => expect(name.toLowerCase()).toBe(node);
     const checkStamps = (list: string) =>
-      expect([splitNames(list), status]).toEqual([own.map(({ stamp }) => formatStamp(stamp)), 'right']);
+      expect([splitNames(list), status]).toEqual([own.map(({ stamp }) => formatStamp(stamp)), finished]);
     const hasTie = new Set(own.map(({ stamp }) => stamp)).size < own.length;
     const claims: Claim[] = [
       [
@@ -199,7 +201,8 @@ describe('the judge of a merged log', () => {
       });
       const judged = sort(listFinalOutcomes(run), ({ startUs }) => startUs)
         .filter(({ id }) => id !== snapshot.requests.at(-1)?.id)
-        .map(({ id, status }) => `${id} ${status}`);
+        // The spec allows concurrent lines in any order.
+        .map(({ id, status }) => `${id} ${status === 'unsynced' ? 'right' : status}`);
       expect(judged).toEqual(expected);
     }
   });
@@ -217,6 +220,17 @@ describe('the judge of a merged log', () => {
         return { tags, claims };
       };
     });
+  });
+
+  it('shows the lines that an explanation names, and marks the one that is out of time order', () => {
+    for (const { outcomes, params } of runs)
+      for (const [{ moment }, text] of outcomes) {
+        const { lines, outOfTimeLine } = moment.facts as LogFacts;
+        const quote = (line: LogLine) => `“${line.text}” (${formatLineStamp({ params }, line)})`;
+        expect(lines.map(quote), text).toEqual(expect.arrayContaining(text.match(/“\w+” \(\S+\)/g) ?? []));
+        expect(outOfTimeLine && quote(outOfTimeLine), text).toBe(/lists (.+) above another/.exec(text)?.[1]);
+        expect(lines.length).toBeLessThanOrEqual(6);
+      }
   });
 
   it('has a wrong order exactly if the log breaks happened-before, and never with Lamport clocks', () => {

@@ -56,7 +56,12 @@ export const foodShop: RunningSystem<LogFacts, LogTag> = {
     return kind === 'job' ? body.job : 'ready';
   },
   clientGroups: [{ label: 'Orders', nodes: ['shop'] }],
-  statusNames: { right: 'causes first', wrong: 'effect first', unknown: 'never cooked' },
+  statusNames: {
+    right: 'causes first',
+    unsynced: 'causes first, but out of time order',
+    wrong: 'effect first',
+    unknown: 'never cooked',
+  },
   gapUs: GAP_MS * ms,
   recentCount: 4,
   getRequests: (index) => [{ node: 'shop', op: { f: 'order', value: index % 2 === 0 ? 'pizza' : 'taco' } }],

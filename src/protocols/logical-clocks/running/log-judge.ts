@@ -6,7 +6,7 @@ import type { Entry, EntryOf, Params } from '#/engine/sim';
 import { compareLines } from '../merged-log';
 import type { Job, LogLine, SortKey } from '../types';
 import { explainOrder } from './explain-order';
-import { type Inversion, type Order, SERVERS, SHOWN_ORDERS, type WrittenLine } from './order';
+import { type Inversion, type Order, SERVERS, type WrittenLine } from './order';
 
 /**
  * `above-cause`: a line is listed above the order's previous step, and none above an earlier line of its own server.
@@ -15,16 +15,22 @@ import { type Inversion, type Order, SERVERS, SHOWN_ORDERS, type WrittenLine } f
 export type LogTag = Status | 'above-cause' | 'out-of-time';
 
 export interface LogFacts {
-  /** The lines of the latest orders, as they were written. */
+  /** The lines of one order, and of the order that its explanation names, or else of the one before it. */
   readonly lines: readonly WrittenLine[];
+  /** The line that this explanation calls out of time order. */
+  readonly outOfTimeLine?: WrittenLine | undefined;
   /** How many orders have ended with the tag `out-of-time`. */
   readonly outOfTimeCount: number;
 }
 
-function getStatus({ aboveCause, aboveOwn, drop }: Order): Status {
+/** More than are written while any two orders overlap. */
+const RECENT_LINES = 24;
+
+function getStatus({ aboveCause, aboveOwn, aboveEarlier, drop }: Order): Status {
   if (aboveCause || aboveOwn) return 'wrong';
   // Shop hears nothing, and the customer may have paid.
-  return drop ? 'unknown' : 'right';
+  if (drop) return 'unknown';
+  return aboveEarlier ? 'unsynced' : 'right';
 }
 
 export function createLogJudge(
@@ -38,7 +44,8 @@ export function createLogJudge(
   /** The line that is listed last: of all lines, and of those from before the latest line's microsecond. */
   let last: WrittenLine | undefined;
   let lastEarlier: WrittenLine | undefined;
-  let shownCalls: readonly string[] = [];
+  let recentLines: readonly WrittenLine[] = [];
+  let latestCall: string | undefined;
   let facts: LogFacts = { lines: [], outOfTimeCount: 0 };
   let latestLineUs = -1;
 
@@ -58,7 +65,19 @@ export function createLogJudge(
     order.lines.push(line);
     if (!aboveOwn) lastByServer.set(line.node, line);
     if (!findInversion(line, last)) last = line;
-    facts = { ...facts, lines: [...facts.lines, line].filter(({ call }) => shownCalls.includes(call)) };
+    recentLines = [...recentLines.slice(1 - RECENT_LINES), line];
+    // The oldest open order stays on the stage until it has ended.
+    const [oldest = order] = openOrders.values();
+    show(oldest);
+  }
+
+  function show({ invoked, previousCall, aboveOwn, aboveCause, aboveEarlier }: Order): void {
+    const harm = aboveOwn ?? aboveCause;
+    const named = (harm ?? aboveEarlier)?.earlier;
+    const calls = [invoked.op, named && named.call !== invoked.op ? named.call : previousCall];
+    const known = named && !recentLines.includes(named) ? [named, ...recentLines] : recentLines;
+    const lines = known.filter(({ call }) => calls.includes(call));
+    facts = { ...facts, lines, outOfTimeLine: harm ? undefined : aboveEarlier?.line };
   }
 
   function endOrder(order: Order, { at }: Entry): void {
@@ -70,6 +89,7 @@ export function createLogJudge(
       tags.push('out-of-time');
       facts = { ...facts, outOfTimeCount: facts.outOfTimeCount + 1 };
     }
+    show(order);
     openOrders.delete(invoked.op);
     report({
       id: invoked.op,
@@ -94,8 +114,8 @@ export function createLogJudge(
   return {
     onEntry(entry) {
       if (entry.type === 'invoked') {
-        openOrders.set(entry.op, { invoked: entry, lines: [], messages: [] });
-        shownCalls = [...shownCalls, entry.op].slice(-SHOWN_ORDERS);
+        openOrders.set(entry.op, { invoked: entry, previousCall: latestCall, lines: [], messages: [] });
+        latestCall = entry.op;
       }
       if (entry.type === 'persisted' && entry.key === 'log') onLine(entry);
       const message = ledger.read(entry);

@@ -1,4 +1,4 @@
-/** The scene of a running shop: three servers in a ring, and the latest orders' lines in one sorted list. */
+/** The scene of a running shop: three servers in a ring, and two recent orders' lines in one sorted list. */
 
 import { range, sort } from 'd3-array';
 import type { Mark, SceneRun } from '#/engine/contracts';
@@ -16,7 +16,7 @@ import {
   placeArrow,
   SERVER_SIZE,
 } from '../scene';
-import { type ClockParams, formatLine, isCause } from '../types';
+import { type ClockParams, formatLine, isCause, type LogLine } from '../types';
 import type { LogFacts } from './log-judge';
 import { SERVERS, SHOWN_ORDERS } from './order';
 
@@ -25,14 +25,26 @@ const LIST = layOutList(ROW_COUNT, 38, 184);
 /** Stamps get longer as the run goes on, and grow away from the arrows. */
 const STAMP_END_X = 266;
 
-const getKey = ({ call, step }: MergedLine) => `${call} ${step}`;
+const OUT_OF_TIME = { tone: 'waiting', look: 'tint' } as const;
+const LEGEND: Mark = {
+  type: 'token',
+  at: [154, 12],
+  text: 'out of time order',
+  size: 14,
+  height: 22,
+  alt: '',
+  ...OUT_OF_TIME,
+};
 
-function drawRow(run: SceneRun, line: MergedLine | undefined, index: number): Mark[] {
+const getKey = ({ call, step }: LogLine) => `${call} ${step}`;
+
+function drawRow(run: SceneRun, line: MergedLine | undefined, index: number, marked?: LogLine): Mark[] {
   const y = LIST.getY(index);
   const row = { type: 'token', at: [LIST.lineX, y], ...LIST.row } as const;
   if (!line) return [{ ...row, look: 'ghost' }];
+  const isMarked = marked && getKey(marked) === getKey(line);
   const stamp = formatLineStamp(run, line);
-  const alt = `line ${index + 1}: ${formatLine(line)}, timestamp ${stamp}`;
+  const alt = `line ${index + 1}: ${formatLine(line)}, timestamp ${stamp}${isMarked ? ', out of time order' : ''}`;
   return [
     {
       type: 'text',
@@ -43,7 +55,14 @@ function drawRow(run: SceneRun, line: MergedLine | undefined, index: number): Ma
       tone: 'stored',
       alt: '',
     },
-    { ...row, key: `line ${getKey(line)}`, glyph: JOB_GLYPHS[line.job], text: line.text, alt },
+    {
+      ...row,
+      ...(isMarked && OUT_OF_TIME),
+      key: `line ${getKey(line)}`,
+      glyph: JOB_GLYPHS[line.job],
+      text: line.text,
+      alt,
+    },
   ];
 }
 
@@ -79,8 +98,9 @@ export const logScene: RunningSystem<LogFacts>['scene'] = {
     return [
       ...run.view.nodes.flatMap((server) => drawServer(run, server, server.id === 'shop' ? -34 : 34)),
       { type: 'text', at: [384, 10], align: 'end', text: title, size: 15 },
+      ...(facts.outOfTimeLine ? [LEGEND] : []),
       ...drawArrows(lines),
-      ...range(ROW_COUNT).flatMap((index) => drawRow(run, lines[index], index)),
+      ...range(ROW_COUNT).flatMap((index) => drawRow(run, lines[index], index, facts.outOfTimeLine)),
     ];
   },
   drawMessage(message, run) {

@@ -23,6 +23,8 @@ export interface Inversion {
 
 export interface Order {
   readonly invoked: EntryOf<'invoked'>;
+  /** The id of the order before it. */
+  readonly previousCall: string | undefined;
   readonly lines: WrittenLine[];
   readonly messages: LoggedMessage[];
   drop?: EntryOf<'dropped'>;
