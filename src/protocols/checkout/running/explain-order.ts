@@ -33,7 +33,7 @@ export interface TrackedOrder {
   ships: readonly OrderMessage[];
   /** All that were sent. */
   shipCount: number;
-  /** The first two that arrived. */
+  /** The first three that arrived. */
   arrivals: readonly OrderMessage[];
   parcelCount: number;
   /** The shop's latest crash while the order was pending. */
@@ -137,6 +137,16 @@ function listMarks({ savedAt, crash, arrivals, parcelCount }: TrackedOrder, stat
   return marks;
 }
 
+/** A third “ship” can be under way when the second lamp leaves, so its lamp is marked once it has arrived. */
+function markThirdLamp(
+  { arrivals: [, , third], parcelCount }: TrackedOrder,
+  drawn: readonly OrderMessage[],
+): LaneMark[] {
+  return third?.end && parcelCount > 2 && drawn.includes(third)
+    ? [{ node: 'warehouse', at: third.end.at, label: '3rd lamp', tone: 'harm' }]
+    : [];
+}
+
 /** Returns the explanation of the order as it is now. Messages that are still under way get their ends later. */
 export function explainOrder(order: TrackedOrder, state: OrderState, params: ShopParams): () => Explanation {
   const text = describeOrder(order, state, params);
@@ -145,11 +155,12 @@ export function explainOrder(order: TrackedOrder, state: OrderState, params: Sho
     message,
     message?.reply,
   ]);
+  const { ships } = order;
   const omitsRepeats = order.shipCount > new Set([...order.ships, ...order.arrivals]).size;
   return () => ({
     text,
     omitsRepeats,
-    marks,
+    marks: state === 'doubled' ? [...marks, ...markThirdLamp(order, ships)] : marks,
     entries: listEntries(messages),
   });
 }

@@ -19,7 +19,7 @@ import { hasOutbox, type ParcelMessages, repeatsMessages, type ShopParams } from
 
 /**
  * `impatient`: it was doubled although none of its messages was dropped, and no crash hit it.
- * `mass-loss`: it is one of at least three orders that one crash has lost.
+ * `mass-loss`: it is one of at least three orders that one crash has lost, and no other order of that crash still waits.
  * `late`: it has one parcel, from a “ship” that left later than in a healthy shop.
  */
 export type ParcelTag = Status | 'impatient' | 'mass-loss' | 'late';
@@ -53,6 +53,8 @@ export const SHOWN_ORDERS = 6;
 const REPLY_KINDS = ['shipped', 'error'];
 
 const isUnderWay = ({ end }: OrderMessage) => !end;
+/** An erased order can still get its lamp from a “ship” that is under way. */
+const isDecided = (order: TrackedOrder) => order.parcelCount > 0 || isLost(order);
 const isDropped = (message?: OrderMessage) => message?.end?.type === 'dropped';
 
 /** Returns undefined while the order takes its usual course to its first parcel. */
@@ -109,13 +111,14 @@ export function createParcelsJudge(
     const { id, startUs } = order;
     const tags = listTags(order, state, params);
     const explain = explainOrder(order, state, params);
+    const { crash } = order;
     report({
       id,
       node: 'customers',
       startUs,
       endUs: nowUs,
       status: STATUSES[state],
-      listTags: () => tags,
+      listTags: () => tags.filter((tag) => tag !== 'mass-loss' || crash?.erased.every(isDecided)),
       explain,
     });
   }
@@ -137,7 +140,7 @@ export function createParcelsJudge(
     if (end.type === 'delivered') {
       if (end.kind === 'shipped') order.isPending = false;
       if (end.kind === 'ship') {
-        order.arrivals = [...order.arrivals, message].slice(0, 2);
+        order.arrivals = [...order.arrivals, message].slice(0, 3);
         // The warehouse has yet to handle it, and then saves a parcel or only confirms.
         return;
       }

@@ -276,6 +276,24 @@ describe('the judge of parcels', () => {
   });
 });
 
+it('calls a crash a mass loss only once none of its orders waits any more', () => {
+  for (const gaps of range(4, 6, 0.1)) {
+    const script = [cut('shop-warehouse'), gaps, crash('shop')];
+    const { session } = playScript(parcels, [{ params: { retries: true } }], script);
+    const hasTag = () => session.runs[0]?.outcomes.some(({ listTags }) => listTags().includes('mass-loss'));
+    for (const _ of range(100)) if (!hasTag()) session.advance(session.nowUs + 10_000);
+    expect(hasTag()).toBe(true);
+    expect(session.runs[0]?.getMoment().facts).toMatchObject({ waitingCount: 0, pending: [] });
+  }
+});
+
+it('marks all three lamps of an order on a slow link', () => {
+  const { session } = playScript(parcels, [{ params: { notification: 'outbox' } }], [set('delay', 600), 9]);
+  const marks = session.runs[0]?.outcomes.find(({ status }) => status === 'wrong')?.explain().marks;
+  const lamps = marks?.filter(({ node }) => node === 'warehouse').map(({ label }) => label);
+  expect(lamps).toEqual(['lamp', '2nd lamp', '3rd lamp']);
+});
+
 it('says that the delay crosses its limit exactly where it sends extra lamps', () => {
   const { min = 0, max = 0, step, describeLimit } = parcels.sliders.delay ?? {};
   for (const value of range(min, max + 1, step)) {
