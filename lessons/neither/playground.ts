@@ -8,7 +8,7 @@ const paid = { type: 'gauge', gauge: 'silentDone', label: 'paid, with no answer'
 
 const loseHalf = {
   controls: [{ type: 'slider', slider: 'loss' }],
-  curve: { slider: 'loss', unit: 'per 100 payments, in the long run' },
+  curve: { slider: 'loss', unit: 'per 100 payments in random runs, so they can be a few off' },
   hint: 'Set “Messages lost” to exactly 50 %.',
   range: { slider: 'loss', min: 50, max: 50 },
   solution: [{ type: 'set', slider: 'loss', value: 50 }],

@@ -21,7 +21,7 @@ const empty = {
   singular: 'table left empty',
 } as const;
 const freeze = { type: 'slider', slider: 'freeze' } as const;
-const curve = { slider: 'freeze', unit: 'per 100 guests, who want 50 tables' };
+const curve = { slider: 'freeze', unit: 'per 100 guests, who want 50 tables, so 50 means every table' };
 const set = (slider: string, value: number) => ({ type: 'set', slider, value }) as const;
 
 export default definePlayground({
