@@ -44,6 +44,22 @@ it('doesn’t rank the design that fails slowest as the best', () => {
   expect(counts.filter(([retries, budget]) => Number(retries) > Number(budget))).toEqual([]);
 });
 
+it('reads a gauge of the state at the moment that an explanation shows', () => {
+  const playground = getPlayground('eventual');
+  const { system } = playground;
+  const session = startSession(playground);
+  const meter = { type: 'gauge', gauge: 'differences', label: 'items differ' } as const;
+  session.apply({ type: 'cut', link: system.cuttable.map(getLinkId)[0] as string });
+  session.advance(session.nowUs + 3 * system.gapUs);
+  const before = session.runs.map(({ outcomes }) => outcomes[0]);
+  const listDiffering = (explained: typeof before | null) =>
+    readMeter(meter, session, explained).map(({ value }) => Number(value) > 1);
+  expect([listDiffering(null), listDiffering(before)]).toEqual([
+    [true, true, true],
+    [false, false, false],
+  ]);
+});
+
 it('reads only the steps that a playground has from a link', () =>
   expect(
     ['step:1', 'step:3', 'step:0', 'step:4', 'step:', 'step:1,delay:60'].map((text) =>

@@ -12,6 +12,8 @@ export interface MeterReading extends Reading {
   readonly parts?: readonly { readonly label: string; readonly value: number }[];
 }
 
+type Explained = readonly (KeptOutcome | undefined)[] | null;
+
 const NO_READING: Reading = { value: null, text: '–', tone: 'plain' };
 
 const isAnswered = ({ status }: Outcome) => status !== 'error' && status !== 'unknown';
@@ -78,11 +80,15 @@ function listCompared({ system, runs, changedAtUs }: Session, clients?: string):
   return candidates.map((outcomes) => recent.map(({ id }) => outcomes.get(id) as KeptOutcome));
 }
 
-function readGauge(id: string, session: Session): Reading[] {
+function readGauge(id: string, session: Session, explained: Explained): Reading[] {
   const gauge = session.system.gauges[id];
   if (!gauge) throw new Error(`There is no gauge called ${id}.`);
   const { requestCount } = gauge;
-  if (!requestCount) return session.runs.map((run) => gauge.read(run.getMoment().facts, run.nowUs));
+  if (!requestCount)
+    return session.runs.map((run, row) => {
+      const past = gauge.isTotal ? undefined : explained?.[row]?.moment;
+      return past ? gauge.read(past.facts, past.view.at) : gauge.read(run.getMoment().facts, run.nowUs);
+    });
   return listCompared(session).map((outcomes) => {
     const last = outcomes.at(-1);
     return last && outcomes.length >= requestCount ? gauge.read(last.moment.facts, last.endUs) : NO_READING;
@@ -99,12 +105,13 @@ function readWait(outcomes: readonly Outcome[]): Reading {
 
 /**
  * Returns a meter's reading in each of a session's designs.
+ * @param explained By design: the outcome whose moment its stage shows. A gauge of the state then reads that moment.
  * @throws {Error} If the system has no such gauge.
  */
-export function readMeter(meter: Meter, session: Session): MeterReading[] {
+export function readMeter(meter: Meter, session: Session, explained: Explained = null): MeterReading[] {
   switch (meter.type) {
     case 'gauge':
-      return readGauge(meter.gauge, session);
+      return readGauge(meter.gauge, session, explained);
     case 'count':
       return readCount(session, meter.status, meter.clients);
     case 'ruined':

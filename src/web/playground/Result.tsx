@@ -31,7 +31,7 @@ const LiveNumbers = memo(function LiveNumbers({ player, row }: ResultProps & { r
   const { session, playground } = player;
   const { explained } = player.store.getState();
   const numbers = playground.meters.flatMap((meter, index) => {
-    const readings = readMeter(meter, session);
+    const readings = readMeter(meter, session, explained);
     const isNone = ({ value }: MeterReading) => value === 0 && countsTrouble(playground.system, meter);
     const reading = readings[row] as MeterReading;
     // The harm is always named. Other trouble appears once some design has it.
