@@ -29,7 +29,7 @@ export default definePlayground({
     {
       id: 'transaction',
       label: 'Transaction',
-      rule: 'One transaction pays and moves the database’s offset, unless that offset has changed.',
+      rule: 'One transaction pays and moves the database’s offset, if that is unchanged. A lost one is repeated.',
       params: { commit: 'conditional' },
     },
   ],

@@ -27,7 +27,7 @@ export default definePlayground({
     {
       id: 'wait',
       label: 'Wait',
-      rule: 'A participant in doubt keeps its lock, and keeps asking the site.',
+      rule: 'A participant in doubt keeps its lock, and asks the site again and again.',
       params: {},
     },
     {

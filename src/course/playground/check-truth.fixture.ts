@@ -6,7 +6,7 @@ import { listFinalOutcomes, playRandomly, recordSession } from '#/engine/running
 import type { RunningSystem, Slider } from '#/engine/running/running-system';
 import { getLinkId, type Script } from '#/engine/running/session';
 import { traceMessages } from '#/engine/running/trace-oracle.fixture';
-import type { Entry, Json, Params } from '#/engine/sim';
+import type { Entry, EntryOf, Json, Params } from '#/engine/sim';
 import { isQuickRun, sample } from '#/engine/sim/testing/sample.fixture';
 import { GAPS_BETWEEN_STARTS, PATIENCE_GAPS, solveStep } from './judge-task';
 import {
@@ -276,13 +276,21 @@ function listMechanisms(system: RunningSystem, trace: readonly Entry[]): (keyof 
   const isClient = (node: string) => system.clientGroups.some(({ nodes }) => nodes.includes(node));
   const messages = traceMessages(trace);
   const firsts = new Map(trace.toReversed().map((entry) => [entry.event, entry]));
+  const findSetEvent = ({ node, name, event }: EntryOf<'timer fired' | 'timer cancelled'>) =>
+    trace.findLast(
+      (entry) =>
+        entry.type === 'timer set' && entry.node === node && entry.name === name && entry.event < event,
+    )?.event;
+  const sends = new Set<string>();
   const dropped = new Set<string>();
   const found = new Set<keyof typeof MECHANISMS>();
   for (const { sent, end } of messages) {
     const trigger = firsts.get(sent.event);
-    // Its strings name a message's subject. Its numbers may count the tries.
-    const key = [sent.from, sent.to, sent.kind, ...listStrings(sent.body)].join();
-    if (trigger?.type === 'timer fired' && dropped.has(key)) found.add('resends');
+    const key = `${sent.from} ${sent.to} ${sent.kind}`;
+    sends.add(`${sent.event} ${key}`);
+    // A timer that only delays a first message wasn't set together with an earlier one.
+    if (trigger?.type === 'timer fired' && dropped.has(key) && sends.has(`${findSetEvent(trigger)} ${key}`))
+      found.add('resends');
     if (end?.type === 'dropped') dropped.add(key);
     if (trigger?.type !== 'delivered' || sent.to === trigger.from) continue;
     if (isClient(trigger.from) || isClient(sent.to) || labels.getMessage(trigger.kind).isReply) continue;
