@@ -119,8 +119,7 @@ export default definePlayground({
       controls: [{ type: 'slider', slider: 'bob-cem' }],
       text: 'Make Cem miss a saved message in “Sequential”, but not in “Eventual”.',
       hint: 'Set “Bob–Cem delay” to 120 ms. In “Sequential”, Ann’s messages reach Cem through Bob’s server.',
-      conclusion:
-        'One order doesn’t mean up to date. Only “Linearizable” promises that. “Eventual” was just lucky to have a faster path.',
+      conclusion: 'One order can be stale. Only “Linearizable” never is. “Eventual” just had a faster path.',
       needs: [
         { row: 'sequential', tag: 'stale' },
         { row: 'eventual', tag: 'right', isSameRequest: true },

@@ -49,10 +49,10 @@ export default {
       },
     ],
     'stronger-but-later': [
-      { quote: 'One order doesn’t mean up to date', row: 'sequential', meter: stale, is: [50, 100] },
-      { quote: 'Only “Linearizable” promises that', row: 'linearizable', meter: stale, is: [0, 0] },
+      { quote: 'One order can be stale', row: 'sequential', meter: stale, is: [50, 100] },
+      { quote: 'Only “Linearizable” never is', row: 'linearizable', meter: stale, is: [0, 0] },
       {
-        quote: 'just lucky to have a faster path',
+        quote: 'just had a faster path',
         script: [set('ann-cem', 120)],
         row: 'eventual',
         meter: stale,
